@@ -9,20 +9,20 @@ import io
 import tarfile
 
 
-def tar(files, when, mode=0o644):
-    """The bytes of a tar with `files`, name -> content."""
+def tar(files, when, programs=()):
+    """The bytes of a tar with `files`, name -> content. Those named in `programs` may be run."""
     made = io.BytesIO()
     with tarfile.open(fileobj=made, mode="w", format=tarfile.USTAR_FORMAT) as archive:
         for name in files:
             content = files[name]
             entry = tarfile.TarInfo(name)
-            entry.size, entry.mode, entry.mtime = len(content), mode, when
+            entry.size, entry.mode, entry.mtime = len(content), 0o755 if name in programs else 0o644, when
             archive.addfile(entry, io.BytesIO(content))
     return made.getvalue()
 
 
-def tar_gz(files, when, mode=0o644):
-    return gzip.compress(tar(files, when, mode), mtime=0)
+def tar_gz(files, when, programs=()):
+    return gzip.compress(tar(files, when, programs), mtime=0)
 
 
 def sha256(content):

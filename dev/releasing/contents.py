@@ -1,69 +1,38 @@
-"""The software bill of materials: which of Debian's packages are in the programs of a release, as SPDX 2.3.
-
-Nobody keeps that list by hand. The linker writes which libraries it read, and Ninja keeps which headers each unit read;
-the unpacked packages say whose they are.
-"""
+"""The software bill of materials: whose work is in the programs of a release and under which licence, as SPDX 2.3."""
 
 import json
-import os
 import re
 import subprocess
 
-from . import archive, sysroot
-
-# Numbers and structures of the kernel, no code. Scanners would list each fault of Linux for it.
-NO_CODE = {"linux-libc-dev"}
+from . import archive, notices, parts
 
 
-def files_read(build):
-    """What the compiler and the linker read for the programs in the build directory `build`."""
-    headers = subprocess.run(["ninja", "-C", build, "-t", "deps"], capture_output=True, text=True, check=True).stdout
-    libraries = (build / "linked.d").read_text()
-    read = re.findall(r"^    (/\S+)$", headers, re.MULTILINE) + re.findall(r"(/\S+?):?\s", libraries)
-    return {os.path.normpath(file) for file in read}
-
-
-def linked(build, architecture):
-    """Names of the packages whose files are in the program there."""
-    directory = sysroot.sysroot(architecture)
-    rows = (line.split("\t") for line in (directory / "packages").read_text().splitlines())
-    owners = {f"{directory}{name}": package for package, name in rows}
-    found = {owners[file] for file in files_read(build) if file in owners} - NO_CODE
-    if not {"libc6-dev", "libssl-dev"} <= found:
-        raise SystemExit(f"{build}: of the libraries in the program only {sorted(found)} were found; build it anew")
-    return found
-
-
-def field(architecture, package, name):
-    file = sysroot.archive(architecture, package, sysroot.pinned()[package])
-    return subprocess.run(["dpkg-deb", "--field", file, name], capture_output=True, text=True, check=True).stdout.strip()
-
-
-def debian_package(architecture, package):
-    version = sysroot.pinned()[package]
-    source = field(architecture, package, "Source").partition(" ")[0] or package
-    escaped = version.replace(":", "%3A").replace("+", "%2B")
-    purl = f"pkg:deb/debian/{package}@{escaped}?arch={architecture}&distro=debian-12&upstream={source}"
+def package(scope, part):
+    reference = {"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": part.purl}
     return {
-        "SPDXID": f"SPDXRef-{architecture}-{re.sub(r'[^A-Za-z0-9.-]', '-', package)}",
-        "name": package,
-        "versionInfo": version,
-        "supplier": "Organization: Debian",
-        "sourceInfo": f"built from the Debian source package {source}",
-        **common(),
-        "externalRefs": [
-            {"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": purl}
-        ],
+        "SPDXID": f"SPDXRef-{scope}-{re.sub(r'[^A-Za-z0-9.-]', '-', part.name)}",
+        "name": part.name,
+        "versionInfo": part.version,
+        "supplier": "Organization: Debian" if part.control else "NOASSERTION",
+        "sourceInfo": part.origin,
+        **common(part.licence),
+        "externalRefs": [reference],
     }
 
 
-def common():
-    return {"downloadLocation": "NOASSERTION", "filesAnalyzed": False, "copyrightText": "NOASSERTION"}
+def common(licence):
+    licences = {"licenseDeclared": licence, "licenseConcluded": licence}
+    return {"downloadLocation": "NOASSERTION", "filesAnalyzed": False, "copyrightText": "NOASSERTION", **licences}
 
 
-def program(identifier, name, version, content):
+def own_licence(root):
+    named = re.search(rb"^SPDX-License-Identifier: *(.*\S)", notices.own_licence(root).get("LICENSE", b""), re.MULTILINE)
+    return named[1].decode() if named else "NOASSERTION"
+
+
+def program(root, identifier, name, version, content):
     checksum = {"algorithm": "SHA256", "checksumValue": archive.sha256(content)}
-    return {"SPDXID": identifier, "name": name, "versionInfo": version, **common(), "checksums": [checksum]}
+    return {"SPDXID": identifier, "name": name, "versionInfo": version, **common(own_licence(root)), "checksums": [checksum]}
 
 
 def compiler():
@@ -71,43 +40,29 @@ def compiler():
     return re.search(r"version (\S+)", said)[1]
 
 
-def plugin_packages(root):
-    """What dev/plugin compiles in: the machine's Boost and fmt, and the C and C++ libraries of its compiler."""
-    rows = []
-    for name in ("libboost1.81-dev", "libfmt-dev"):
-        query = ["dpkg-query", "--show", "--showformat=${Version}", name]
-        found = subprocess.run(query, capture_output=True, text=True, check=True).stdout
-        rows.append((name, found, f"pkg:deb/debian/{name}@{found.replace('+', '%2B')}?distro=debian-12"))
-    zig = re.search(r"^ziglang==(\S+)", (root / "dev/plugin.txt").read_text(), re.MULTILINE)[1]
-    rows.append(("ziglang", zig, f"pkg:pypi/ziglang@{zig}"))
-    for name, version, purl in rows:
-        reference = {"referenceCategory": "PACKAGE-MANAGER", "referenceType": "purl", "referenceLocator": purl}
-        yield {"SPDXID": f"SPDXRef-plugin-{name}", "name": name, "versionInfo": version, **common(), "externalRefs": [reference]}
-
-
-def document(root, version, created, builds, plugin):
-    """`builds`: architecture -> its build directory; `plugin`: the programs of the kubectl plugin, name -> bytes."""
+def document(root, version, created, images, plugin, in_plugin):
+    """`images`: architecture -> the operator's bytes and the parts of its image. `plugin`: name -> bytes of its programs."""
     packages, relations = [], []
 
     def contains(whole, part):
         relations.append({"spdxElementId": whole, "relationshipType": "CONTAINS", "relatedSpdxElement": part})
 
     tops = []
-    for architecture, build in builds.items():
+    for architecture, (content, contained) in images.items():
         top = f"SPDXRef-baokeeper-{architecture}"
         tops.append(top)
-        packages.append(program(top, f"baokeeper-linux-{architecture}", version, (build / "baokeeper").read_bytes()))
-        for package in sorted({"ca-certificates", *linked(build, architecture)}):
-            packages.append(debian_package(architecture, package))
+        packages.append(program(root, top, f"baokeeper-linux-{architecture}", version, content))
+        for part in contained:
+            packages.append(package(architecture, part))
             contains(top, packages[-1]["SPDXID"])
-    shared = list(plugin_packages(root))
+    shared = [package("plugin", part) for part in in_plugin]
     packages += shared
     for name, content in plugin.items():
         top = f"SPDXRef-{name}"
         tops.append(top)
-        packages.append(program(top, name, version, content))
-        for package in shared:
-            contains(top, package["SPDXID"])
+        packages.append(program(root, top, name, version, content))
+        for one in shared:
+            contains(top, one["SPDXID"])
     described = [
         {"spdxElementId": "SPDXRef-DOCUMENT", "relationshipType": "DESCRIBES", "relatedSpdxElement": top} for top in tops
     ]
@@ -121,6 +76,9 @@ def document(root, version, created, builds, plugin):
             "name": f"baokeeper-{version}",
             "documentNamespace": f"https://spdx.org/spdxdocs/baokeeper-{version}-{unique[:32]}",
             "creationInfo": {"created": created, "creators": [f"Tool: clang-{compiler()}", "Organization: Baokeeper"]},
+            "hasExtractedLicensingInfos": [
+                {"licenseId": parts.PUBLIC_DOMAIN, "name": "Public domain", "extractedText": "This work is in the public domain."}
+            ],
             **content,
         },
         indent=1,

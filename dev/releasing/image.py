@@ -37,7 +37,9 @@ def add_image(blobs, path, architecture, created):
     with tarfile.open(path) as saved:
         read = lambda name: saved.extractfile(name).read()
         (manifest,) = json.loads(read("manifest.json"))
-        config = {**json.loads(read(manifest["Config"])), "architecture": architecture, "created": created}
+        config = {**json.loads(read(manifest["Config"])), "created": created}
+        if config["architecture"] != architecture:
+            raise SystemExit(f"{path}: the image for {architecture} has a program for {config['architecture']}")
         layers = [blobs.add(LAYER, read(name)) for name in manifest["Layers"]]
     parts = [blobs.add(CONFIG, as_bytes(config)), *layers]
     written = {"schemaVersion": 2, "mediaType": MANIFEST, "config": parts[0], "layers": layers}

@@ -6,7 +6,7 @@ from pathlib import Path
 
 import yaml
 
-from . import archive
+from . import archive, notices
 
 DEFAULT_REPOSITORY = "docker.io/baokeeper/baokeeper"
 
@@ -26,13 +26,16 @@ def replaced(text, old, new, count, where):
     return text.replace(old, new)
 
 
-def chart(root, name, repository, when):
-    """The packed chart. It names the image by tag, so that copies in other registries and on nodes are found, too."""
-    files = committed(root, f"helm/{name}")
+def chart(root, name, repository, when, digest=""):
+    """The packed chart. The digest is no value, which `helm upgrade --reuse-values` would carry into the next release."""
+    files = committed(root, f"helm/{name}") | notices.own_licence(root)
     if name == "baokeeper":
         values = files["values.yaml"].decode()
         old, new = (f"\n  repository: {address}\n" for address in (DEFAULT_REPOSITORY, repository))
         files["values.yaml"] = replaced(values, old, new, 1, "helm/baokeeper/values.yaml").encode()
+        if digest:
+            old, new = (f'\n  image: "{address}"\n' for address in ("", f"{repository}@{digest}"))
+            files["Chart.yaml"] = replaced(files["Chart.yaml"].decode(), old, new, 1, "helm/baokeeper/Chart.yaml").encode()
     first = {"Chart.yaml": files.pop("Chart.yaml")}  # what reads a chart's name need not read the rest
     return archive.tar_gz({f"{name}/{path}": content for path, content in {**first, **files}.items()}, when)
 

@@ -2,7 +2,7 @@
 
 import json
 
-from . import archive
+from . import archive, notices
 
 SYSTEMS = ("linux-amd64", "linux-arm64", "darwin-amd64", "darwin-arm64")
 PROGRAM = "kubectl-baokeeper"
@@ -37,10 +37,11 @@ def file_name(version, system):
 
 
 def archives(directory, version, when):
-    """File name -> archive with the one program of that system; dev/plugin has written them into `directory`."""
+    """File name -> archive with the program of that system and the notices; dev/plugin has written them into `directory`."""
+    beside = {notices.FILE: (directory / notices.FILE).read_bytes(), **notices.own_licence()}
     return {
         file_name(version, system): archive.tar_gz(
-            {PROGRAM: (directory / f"{PROGRAM}-{system}").read_bytes()}, when, mode=0o755
+            {PROGRAM: (directory / f"{PROGRAM}-{system}").read_bytes(), **beside}, when, programs=[PROGRAM]
         )
         for system in SYSTEMS
     }

@@ -19,6 +19,7 @@ PLACES = [
     ("helm/baokeeper/Chart.yaml", r"^appVersion: \""),
     ("helm/baokeeper-crds/Chart.yaml", r"^version: \""),
     ("helm/baokeeper-crds/Chart.yaml", r"^appVersion: \""),
+    ("Dockerfile", r"org\.opencontainers\.image\.version="),
     ("config/kustomization.yaml", r"^  newTag: "),
     ("config/operator/deployment.yaml", r"^ +image: " + IMAGE),
     ("config/operator/deployment.yaml", r"\{name: BAOKEEPER_IMAGE, value: " + IMAGE),

@@ -11,3 +11,5 @@ annotations:
   # Where the manual of each release is published (docs/release.md). Alerts, the chart's notes and the
   # messages of the programs then link to its pages; until then they name the files of the source.
   manual: ""
+  # REPOSITORY@DIGEST of the release's image; dev/release writes it into the chart that it packs.
+  image: ""

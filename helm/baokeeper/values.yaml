@@ -12,7 +12,8 @@ global:
 # The operator's image. It is also what init containers and Jobs of the OpenBao clusters run.
 image:
   repository: docker.io/baokeeper/baokeeper
-  # Empty: the chart's appVersion.
+  # Empty: the chart of a release names its image by digest. With another repository or registry, and in
+  # the source's chart, the tag is the chart's appVersion.
   tag: ""
   # "sha256:..." pins the content; it then wins over the tag.
   digest: ""
@@ -37,8 +38,10 @@ apiGroup: openbao.org
 # Which OpenBao clusters this release looks after. Two releases must never look after the same one:
 # docs/install.md says how they share the work.
 #
-# Empty: those of every namespace, with a ClusterRole.
-# Names: those of these namespaces only, with a Role in each. The namespaces must exist.
+# Names: those of these namespaces only, with a Role in each. The namespaces must exist, and should
+# enforce Pod Security. Name those with OpenBaoAccesses, too.
+# Empty: those of every namespace. The operator may then create pods and read Secrets everywhere,
+# which amounts to cluster-admin (docs/security.md).
 watchNamespaces: []
 # One more, as earlier releases had it.
 watchNamespace: ""

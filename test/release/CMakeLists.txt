@@ -1,5 +1,5 @@
 # What dev/release makes. They build the product several times, so they are no part of the gate.
-foreach(test made_twice arm64)
+foreach(test made_twice arm64 checked dockerfile)
   add_test(NAME release_${test} COMMAND Python3::Interpreter ${CMAKE_CURRENT_SOURCE_DIR}/${test}_test.py)
   set_tests_properties(release_${test} PROPERTIES LABELS release TIMEOUT 7200 SKIP_RETURN_CODE 77 RUN_SERIAL ON)
 endforeach()

@@ -11,12 +11,14 @@ import unittest
 from pathlib import Path
 
 from dev import ROOT
-from dev.releasing import plugin, sysroot
+from dev.releasing import plugin, signing, sysroot
 from test.release import shipped
 
 
 def contents(directory):
-    return {path.name: path.read_bytes() for path in directory.iterdir()}
+    """The first release is signed and the second is not, which may change no other file."""
+    signatures = (signing.SUMS_BUNDLE, signing.IMAGE_PAYLOAD, signing.IMAGE_SIGNATURE)
+    return {path.name: path.read_bytes() for path in directory.iterdir() if path.name not in signatures}
 
 
 def release_again(clone):

@@ -13,7 +13,7 @@ from pathlib import Path
 import yaml
 
 from dev import ROOT
-from dev.releasing import archive, image, manifests, plugin, version
+from dev.releasing import archive, image, manifests, notices, plugin, version
 from dev.stage import CLUSTER_CACHE
 
 DIGEST = "sha256:" + "5" * 64
@@ -24,6 +24,11 @@ def unpacked(content):
     """Name -> bytes."""
     with tarfile.open(fileobj=io.BytesIO(content)) as opened:
         return {entry.name: opened.extractfile(entry).read() for entry in opened}
+
+
+def header(architecture):
+    """The first bytes of a program for it."""
+    return b"\x7fELF".ljust(18, b"\0") + {"amd64": 62, "arm64": 183}[architecture].to_bytes(2, "little")
 
 
 def program(name):
@@ -56,6 +61,35 @@ class Charts(unittest.TestCase):
         made = unpacked(manifests.chart(ROOT, "baokeeper", REPOSITORY, 0))
         self.assertEqual(yaml.safe_load(made["baokeeper/values.yaml"])["image"]["repository"], REPOSITORY)
 
+    def test_a_release_runs_its_digest_unless_another_image_is_asked_for(self):
+        if not program("helm"):
+            self.skipTest("no helm: dev/cluster/build makes it")
+        number, other = version.version(), "sha256:" + "6" * 64
+        with tempfile.NamedTemporaryFile(suffix=".tgz") as chart:
+            Path(chart.name).write_bytes(manifests.chart(ROOT, "baokeeper", REPOSITORY, 0, DIGEST))
+            for value, wanted in (
+                ("image.pullPolicy=Always", f"{REPOSITORY}@{DIGEST}"),
+                ("image.tag=mine", f"{REPOSITORY}:mine"),
+                (f"image.digest={other}", f"{REPOSITORY}@{other}"),
+                ("image.repository=registry.example.com/team/bao", f"registry.example.com/team/bao:{number}"),
+                ("global.imageRegistry=mirror.example.com", f"mirror.example.com/team/baokeeper:{number}"),
+            ):
+                command = [program("helm"), "template", "baokeeper", chart.name, "--kube-version", "1.34.0", "--set", value]
+                text = subprocess.run(command, check=True, capture_output=True, text=True).stdout
+                named = re.findall(r'^ +image: (\S+)$|BAOKEEPER_IMAGE, value: "(\S+)"', text, re.MULTILINE)
+                self.assertGreaterEqual(len(named), 3, "the operator, its variable and the Job for the definitions")
+                self.assertEqual({"".join(one) for one in named}, {wanted}, value)
+
+    def test_has_the_licence_once_there_is_one(self):
+        with tempfile.TemporaryDirectory() as directory:
+            copy = Path(directory)
+            shutil.copytree(ROOT / "helm", copy / "helm")
+            for words in (["init", "--quiet"], ["add", "helm"]):
+                subprocess.run(["git", "-C", copy, *words], check=True)
+            self.assertNotIn("baokeeper/LICENSE", unpacked(manifests.chart(copy, "baokeeper", REPOSITORY, 0)))
+            (copy / "LICENSE").write_text("some terms")
+            self.assertEqual(unpacked(manifests.chart(copy, "baokeeper", REPOSITORY, 0))["baokeeper/LICENSE"], b"some terms")
+
 
 class InstallYaml(unittest.TestCase):
     def setUp(self):
@@ -86,7 +120,8 @@ class Versions(unittest.TestCase):
     def test_a_new_one_is_written_everywhere_and_a_forgotten_one_is_named(self):
         with tempfile.TemporaryDirectory() as directory:
             copy = Path(directory)
-            shutil.copy(ROOT / "CMakeLists.txt", copy)
+            for name in ("CMakeLists.txt", "Dockerfile"):
+                shutil.copy(ROOT / name, copy)
             for part in ("helm", "config"):
                 shutil.copytree(ROOT / part, copy / part)
             version.write("12.3.45", copy)
@@ -111,7 +146,7 @@ class Image(unittest.TestCase):
         self.saved = {}
         for architecture in ("amd64", "arm64"):
             file = Path(self.directory.name) / architecture
-            file.write_text(f"for {architecture}")
+            file.write_bytes(header(architecture))
             self.saved[architecture] = file.with_suffix(".tar")
             command = [ROOT / "dev/cluster/image", "docker.io/a/b:1", self.saved[architecture], "--compress"]
             subprocess.run([*command, "--entrypoint", "/thing", f"{file}=/thing"], check=True)
@@ -138,12 +173,25 @@ class Image(unittest.TestCase):
             config = json.loads(read(manifest["config"]))
             self.assertEqual(config["architecture"], architecture)
             (layer,) = manifest["layers"]
-            self.assertEqual(unpacked(read(layer))["thing"].decode(), f"for {architecture}")
+            self.assertEqual(unpacked(read(layer))["thing"], header(architecture))
             pulled = one["size"] + manifest["config"]["size"] + layer["size"]
             self.assertEqual(sizes[architecture], pulled)
 
     def test_is_the_same_twice(self):
         self.assertEqual(self.pack(), self.pack())
+
+    def test_refuses_a_program_for_another_architecture(self):
+        self.saved["arm64"] = self.saved["amd64"]
+        self.assertRaisesRegex(SystemExit, "for arm64 has a program for amd64", self.pack)
+
+    def test_only_programs_may_be_run(self):
+        root, saved = Path(self.directory.name) / "root", Path(self.directory.name) / "modes.tar"
+        root.mkdir(mode=0o700)
+        for name, content in (("program", header("arm64")), ("script", b"#!/bin/sh\n"), ("data", b"words")):
+            (root / name).write_bytes(content)
+        subprocess.run([ROOT / "dev/cluster/image", "docker.io/a/b:1", saved, "--entrypoint", "/program", "--root", root], check=True)
+        with tarfile.open(fileobj=io.BytesIO(unpacked(saved.read_bytes())["layer.tar"])) as layer:
+            self.assertEqual({entry.name: entry.mode for entry in layer}, {"data": 0o644, "program": 0o755, "script": 0o755})
 
 
 class Krew(unittest.TestCase):
@@ -151,6 +199,7 @@ class Krew(unittest.TestCase):
         with tempfile.TemporaryDirectory() as directory:
             for system in plugin.SYSTEMS:
                 (Path(directory) / f"{plugin.PROGRAM}-{system}").write_text(system)
+            (Path(directory) / notices.FILE).write_text("notices")
             packed = plugin.archives(Path(directory), "1.2.3", 0)
         manifest = yaml.safe_load(plugin.krew(packed, "1.2.3", "https://example.com/v1.2.3/"))
         self.assertEqual(manifest["spec"]["version"], "v1.2.3")
@@ -159,6 +208,7 @@ class Krew(unittest.TestCase):
             self.assertEqual(platform["sha256"], archive.sha256(packed[name]))
             labels = platform["selector"]["matchLabels"]
             self.assertEqual(unpacked(packed[name])[platform["bin"]].decode(), f"{labels['os']}-{labels['arch']}")
+            self.assertEqual(unpacked(packed[name])[notices.FILE], b"notices")
         self.assertEqual(len(manifest["spec"]["platforms"]), 4)
 
 

@@ -72,10 +72,14 @@ helm.sh/chart: {{ include "baokeeper.labelValue" (printf "%s-%s" .Chart.Name .Ch
 {{- end -}}
 {{- end -}}
 
+{{/* A release's digest holds only for its own repository: a copy elsewhere may have another one. */}}
 {{- define "baokeeper.image" -}}
+{{- $released := .Chart.Annotations.image | default "" -}}
 {{- $repository := include "baokeeper.fromRegistry" (dict "root" . "image" .Values.image.repository) -}}
 {{- if .Values.image.digest -}}
 {{ $repository }}@{{ .Values.image.digest }}
+{{- else if and (not .Values.image.tag) (hasPrefix (print $repository "@") $released) -}}
+{{ $released }}
 {{- else -}}
 {{ $repository }}:{{ default .Chart.AppVersion .Values.image.tag }}
 {{- end -}}
