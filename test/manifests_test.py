@@ -38,6 +38,10 @@ VARIANTS = {
     "the other API group": ["--set", "apiGroup=kubebao.org"],
 }
 GROUPS = {"openbao.org", "kubebao.org"}
+LEAD_TO_OTHERS = {
+    *("pods", "jobs", "cronjobs", "statefulsets", "deployments", "daemonsets", "replicasets"),
+    *("secrets", "serviceaccounts", "roles", "rolebindings", "clusterroles", "namespaces", "nodes", "persistentvolumes"),
+}
 
 
 def tool(name):
@@ -178,6 +182,7 @@ class Rights(unittest.TestCase):
                     self.assertNotIn("*", value, where)
 
     def test_no_rights_that_lead_to_others(self):
+        """Running pods, reading Secrets and writing roles do lead to others. So with named namespaces they end there."""
         for where, rule in self.rules():
             self.assertFalse({"escalate", "bind", "impersonate"} & set(rule["verbs"]), where)
             self.assertFalse(
@@ -185,6 +190,19 @@ class Rights(unittest.TestCase):
             )
             if "serviceaccounts/token" in rule.get("resources", []):
                 self.assertEqual(rule["resourceNames"], ["openbao-operator-controller"], where)
+
+        def places(variant):
+            objects = release(*VARIANTS[variant])
+            return {
+                role["metadata"].get("namespace", "everywhere")
+                for role in of_kind(objects, "Role", "ClusterRole")
+                for rule in role["rules"]
+                if LEAD_TO_OTHERS & set(rule.get("resources", []))
+            }
+
+        self.assertEqual(places("several namespaces"), {"team", "other"})
+        self.assertEqual(places("one namespace"), {"team"})
+        self.assertEqual(places("default"), {"everywhere"})  # the notes and docs/security.md say so
 
     def test_secrets_are_never_listed(self):
         seen = 0

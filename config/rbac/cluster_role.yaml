@@ -1,5 +1,6 @@
 # What the operator may do in every namespace. Each verb is one that it uses or hands
-# on: no wildcard, and Secrets are read by name, never listed.
+# on: no wildcard, and Secrets are read by name, never listed. Creating pods and reading Secrets
+# everywhere amounts to cluster-admin; the chart's value watchNamespaces limits it (docs/security.md).
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:

@@ -34,9 +34,9 @@ reasons:
   NewerTemplateWaits:
     under: [Restarting=False]
     means: >-
-      An upgraded operator restarts no server. Improvements, such as tokens that outlive an hour and a [longer restore
-      timeout](../operations/restore.md#how-long-a-server-waits-for-a-snapshot), come with the next restart.
-    do: To have them now, change `spec.runtime.restartAt`.
+      An upgraded operator restarts no server, so those that the message names still run the program of an earlier release. Fixes, also
+      those of its OpenSSL, reach them with their next restart.
+    do: "[Renew them](../upgrade-operator.md#renew-the-servers) with `kubectl baokeeper restart`, or change `spec.runtime.restartAt`."
   SecretChanged:
     under: [Degraded=True, Event]
     means: A Secret that servers [read only at startup](../versions.md#secrets-that-servers-read-once) has changed.

@@ -49,6 +49,7 @@ class DeliveryStory(story.Story):
         repository, _, tag = installation.image().rpartition(":")
         text = block[1].replace("GIT", self.git.url).replace("newTag: 0.1.0", f"newTag: {tag}")
         text = text.replace("repository: REGISTRY", f"tag: {tag}, repository: REGISTRY")
+        text = text.replace("watchNamespaces: [vault]", f"watchNamespaces: [{self.namespace}]")
         for part in ("helm", "config"):
             self.git.copy(ROOT / part, part)
         self.git.commit(tag="v0.1.0")

@@ -125,8 +125,8 @@ class ApiServer:
             process.wait()
         self.directory.cleanup()
 
-    def call(self, method, path, body=None, kind="application/json", user=None, groups=()):
-        """As `user`, or as an administrator."""
+    def call(self, method, path, body=None, kind="application/json", user=None, groups=(), token="admin-token"):
+        """As `user`, or as whoever has `token`: by default an administrator."""
         if self.connection and time.monotonic() - self.used > IDLE_SECONDS:
             self.connection.close()
             self.connection = None
@@ -135,7 +135,7 @@ class ApiServer:
             self.connection = http.client.HTTPSConnection("127.0.0.1", self.port, context=context, timeout=60)
         self.connection.putrequest(method, path)
         text = json.dumps(body).encode() if body is not None else b""
-        headers = [("Authorization", "Bearer admin-token"), ("Content-Type", kind), ("Content-Length", str(len(text)))]
+        headers = [("Authorization", f"Bearer {token}"), ("Content-Type", kind), ("Content-Length", str(len(text)))]
         if user:
             headers += [("Impersonate-User", user)] + [("Impersonate-Group", group) for group in groups]
         for name, value in headers:

@@ -11,3 +11,5 @@ set_tests_properties(chart_helm4_test PROPERTIES LABELS contract TIMEOUT 900 SKI
 add_test(NAME chart_group_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/group_test.py $<TARGET_FILE_DIR:baokeeper>)
 set_tests_properties(chart_group_test PROPERTIES LABELS contract TIMEOUT 300 SKIP_RETURN_CODE 77)
 baokeeper_label(needs=helm4 chart_helm4_test)
+add_test(NAME chart_rights_test COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/rights_test.py $<TARGET_FILE_DIR:kubectl-baokeeper>)
+set_tests_properties(chart_rights_test PROPERTIES LABELS contract TIMEOUT 900 SKIP_RETURN_CODE 77)
