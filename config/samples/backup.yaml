@@ -13,7 +13,7 @@ metadata:
   name: vault
   namespace: default
 spec:
-  version: "2.6.2"
+  version: "2.7.2"
   profile: Development
   replicas: 3
   storage: {size: 1Gi}

@@ -16,7 +16,7 @@ metadata:
   name: vault
   namespace: default
 spec:
-  version: "2.6.2"
+  version: "2.7.2"
   profile: Development
   replicas: 3
   storage: {size: 1Gi}
@@ -66,7 +66,7 @@ spec:
       namespace: vault-drill
       credentialsSecretRef: {name: backup-read}   # may read, and nothing else
       clusterTemplate:
-        version: "2.6.2"
+        version: "2.7.2"
         storage: {size: 1Gi}
         tls: {enabled: true}
         unseal: {type: static}

@@ -19,7 +19,7 @@ kind: OpenBaoCluster
 metadata:
   name: vault
 spec:
-  version: "2.6.2"
+  version: "2.7.2"
   # Development: root token and unseal key are kept in Secrets. Hardened is for production.
   profile: Development
   replicas: 3

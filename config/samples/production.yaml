@@ -24,7 +24,7 @@ spec:
     - {topologyKey: topology.kubernetes.io/zone, maxSkew: 1, minDomains: 3, whenUnsatisfiable: DoNotSchedule}
 
   storage:
-    size: 10Gi              # can grow later, never shrink
+    size: 10Gi              # can grow later; a smaller size replaces the volumes
     storageClassName: fast  # CHANGE: fast disks, and volumes that can be expanded
   resources:
     requests: {cpu: 500m, memory: 1Gi}

@@ -18,4 +18,4 @@ spec:
     key: default/vault/2027-01-16T03-00-00Z-7ec464ae.snap
     # Optional, and compared before anything is sent: what the snapshot must be.
     # expectedDigest: sha256:...
-    # expectedVersion: "2.6.2"
+    # expectedVersion: "2.7.2"

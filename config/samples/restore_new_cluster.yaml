@@ -22,9 +22,9 @@ spec:
     # Both stand in the snapshot's manifest (its key with .json for .snap) and in
     # status.backup.latestSnapshot of the cluster.
     expectedClusterID: 5f1c8e0a-3c1d-4b52-9a53-0d6b8a4f6e21
-    expectedVersion: "2.6.2"
+    expectedVersion: "2.7.2"
   clusterTemplate:
-    version: "2.6.2"
+    version: "2.7.2"
     storage: {size: 10Gi}
     tls: {enabled: true, mode: OperatorManaged}
     unseal: {type: static}

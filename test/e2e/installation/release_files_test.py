@@ -47,6 +47,9 @@ class ReleaseFiles(DeliveryStory):
         self.addCleanup(kubectl, "delete", "--ignore-not-found", "--cascade=foreground", "-f", "-", given=objects)
 
     def create(self):
+        """The sample has the newest OpenBao. It is set back, so that there is an upgrade to play."""
+        sample = self.files / "minimal.yaml"
+        sample.write_text(sample.read_text().replace(NEWER_VERSION, VERSION))
         self.type("kubectl", "-n", self.namespace, "apply", "-f", "minimal.yaml")
         self.type("kubectl", "-n", self.namespace, "wait", "openbaocluster/vault", "--for=condition=Ready", "--timeout=5m")
         self.assert_all_run(VERSION)
