@@ -1,5 +1,5 @@
-# Compiler, flags and libraries that every target shares. They must be the same in each translation unit: Boost's and
-# fmt's separate compilation depend on it.
+# Compiler, flags and libraries that every target shares. They must be the same in each translation unit: Boost's
+# separate compilation depends on it.
 if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS 19)
   message(FATAL_ERROR "Baokeeper needs clang 19 or newer: g++ 12 miscompiles coroutines (test/toolchain shows how). "
                       "Run dev/setup, then use dev/build or a preset of CMakePresets.json.")
@@ -22,21 +22,21 @@ add_compile_options("$<$<NOT:$<BOOL:$<TARGET_PROPERTY:UNOPTIMISED>>>:${BAOKEEPER
 
 if(BAOKEEPER_STATIC)
   set(OPENSSL_USE_STATIC_LIBS ON)
-  set(ZLIB_USE_STATIC_LIBS ON)
+  set(CMAKE_FIND_LIBRARY_SUFFIXES .a)
 endif()
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 find_package(ZLIB REQUIRED)
-find_package(Boost 1.81 REQUIRED)
-find_library(DEFLATE_LIBRARY libdeflate.a REQUIRED)
-find_library(LZ4_LIBRARY liblz4.a REQUIRED)
+find_path(BOOST_HEADERS boost/json.hpp REQUIRED)  # only its headers are used; src/boost checks the version
+find_library(DEFLATE_LIBRARY deflate REQUIRED)
+find_library(LZ4_LIBRARY lz4 REQUIRED)
 
 add_library(baokeeper_flags INTERFACE)
 target_include_directories(baokeeper_flags INTERFACE ${CMAKE_SOURCE_DIR}/include)
+target_include_directories(baokeeper_flags SYSTEM INTERFACE ${BOOST_HEADERS})
 target_compile_definitions(baokeeper_flags INTERFACE
-  BOOST_ASIO_SEPARATE_COMPILATION BOOST_BEAST_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED
-  BOOST_JSON_STATIC_LINK BOOST_URL_STATIC_LINK BOOST_ALL_NO_LIB BOOST_ENABLE_ASSERT_HANDLER
-  BOOST_ASIO_DISABLE_BOOST_DATE_TIME SPDLOG_FMT_EXTERNAL SPDLOG_NO_EXCEPTIONS
+  BOOST_ASIO_SEPARATE_COMPILATION BOOST_ASIO_NO_DEPRECATED BOOST_ASIO_DISABLE_BOOST_DATE_TIME
+  BOOST_JSON_STATIC_LINK BOOST_ALL_NO_LIB BOOST_ENABLE_ASSERT_HANDLER
   BAOKEEPER_VERSION="${PROJECT_VERSION}")
 target_compile_options(baokeeper_flags INTERFACE -Wall -Wextra -Werror -Wno-missing-field-initializers
   -ffunction-sections -fdata-sections
@@ -83,3 +83,12 @@ endif()
 add_library(precompiled_for_linters OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/precompiled.cpp)
 target_link_libraries(precompiled_for_linters PRIVATE baokeeper_flags)
 target_link_libraries(baokeeper_flags INTERFACE OpenSSL::SSL OpenSSL::Crypto ZLIB::ZLIB Threads::Threads)
+if(BAOKEEPER_STATIC)
+  # Debian has no static library of fmt, and its OpenSSL can compress certificates with zstd.
+  target_compile_definitions(baokeeper_flags INTERFACE FMT_HEADER_ONLY)
+  find_library(ZSTD_LIBRARY zstd)
+  target_link_libraries(baokeeper_flags INTERFACE $<$<BOOL:${ZSTD_LIBRARY}>:${ZSTD_LIBRARY}>)
+else()
+  find_package(fmt 9 REQUIRED)  # as headers alone, it would add a second to each unit
+  target_link_libraries(baokeeper_flags INTERFACE fmt::fmt)
+endif()

@@ -2,6 +2,7 @@
 // case must not: Beast 1.81 asserts when the last chunk "0\r\n\r\n" arrives in two reads (fixed
 // in 1.86), although its code then does the right thing.
 #include <boost/assert.hpp>
+#include <boost/version.hpp>
 
 #include <cstdio>
 #include <cstdlib>
@@ -10,7 +11,8 @@
 namespace boost {
 
 void assertion_failed(char const* expression, char const* function, char const* file, long line) {
-  if (std::string_view(file).find("basic_parser.ipp") != std::string_view::npos &&
+  if (BOOST_VERSION < 108600 &&
+      std::string_view(file).find("basic_parser.ipp") != std::string_view::npos &&
       std::string_view(expression).find("n >= 5") != std::string_view::npos) {
     return;
   }

@@ -1,10 +1,10 @@
 // Source: client-go tools/clientcmd/api/v1 for the fields, clientcmd.ClientConfigLoadingRules for
 // the merge.
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/url.hpp"
 #include "baokeeper/kube/config.hpp"
 #include "baokeeper/net/text_file.hpp"
 
-#include <boost/url/parse.hpp>
 #include <yaml-cpp/yaml.h>
 
 #include <algorithm>
@@ -117,23 +117,29 @@ Result<Done> merge(const std::string& content, const std::string& file, Merged& 
 
 Result<Done> server(const Entry& cluster, Config& config) {
   const std::string url_text = text(cluster, "server");
-  const auto url = boost::urls::parse_uri(url_text);
-  if (!url || (url->scheme() != "https" && url->scheme() != "http") || url->host().empty()) {
+  const Url url = split_url(url_text, "/");
+  const HostAndPort address = split_host_and_port(url.authority);
+  const bool ipv6 = url.authority.starts_with('[');
+  const bool printable = std::ranges::all_of(url_text, [](char c) { return c > ' ' && c <= '~'; });
+  if ((url.scheme != "https" && url.scheme != "http") || address.host.empty() || !printable) {
     return misconfigured(cluster, "server", "is not an http or https URL");
   }
-  if (url->has_userinfo() || url->has_query() || url->has_fragment()) {
+  if (url.authority.find('@') != std::string_view::npos ||
+      url.rest.find_first_of("?#") != std::string_view::npos) {
     return misconfigured(cluster, "server", "must not have user, query or fragment");
   }
-  config.tls = url->scheme() == "https";
-  config.address = url->host_address();
-  config.port = url->has_port() ? url->port_number() : (config.tls ? 443 : 80);
-  const auto path = url->encoded_path();
-  config.path_prefix.assign(path.data(), path.size());
+  config.tls = url.scheme == "https";
+  config.address = address.host;
+  config.port = address.port.value_or(config.tls ? 443 : 80);
+  // split_host_and_port() passes over what is no port, so the parts must make up the whole.
+  const std::string host = ipv6 ? "[" + config.address + "]" : config.address;
+  if (url.authority != (address.port ? host + ":" + std::to_string(config.port) : host) ||
+      (!ipv6 && address.host.find(':') != std::string_view::npos)) {
+    return misconfigured(cluster, "server", "has no valid port");
+  }
+  config.path_prefix = url.target;
   while (!config.path_prefix.empty() && config.path_prefix.back() == '/') {
     config.path_prefix.pop_back();
-  }
-  if (config.port == 0) {
-    return misconfigured(cluster, "server", "has no valid port");
   }
   return Done{};
 }

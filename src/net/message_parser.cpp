@@ -1,5 +1,7 @@
 #include "message_parser.hpp"
 
+#include <boost/version.hpp>
+
 namespace baokeeper::net {
 
 namespace http = boost::beast::http;
@@ -37,8 +39,15 @@ class MessageParser<kRequest>::Grammar final : public http::basic_parser<kReques
   }
   void on_field_impl(http::field, string_view name, string_view value, error_code& error) override {
     error = {};
-    parts.headers.add(text(name), text(value));
+    if (!this->is_header_done()) {  // a trailer must not pass for a header
+      parts.headers.add(text(name), text(value));
+    }
   }
+#if BOOST_VERSION >= 109000
+  void on_trailer_field_impl(http::field, string_view, string_view, error_code& error) override {
+    error = {};
+  }
+#endif
   void on_header_impl(error_code& error) override { error = {}; }
   void on_body_init_impl(const boost::optional<std::uint64_t>& length, error_code& error) override {
     error = {};

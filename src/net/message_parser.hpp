@@ -27,7 +27,7 @@ struct MessageParts {
   std::string method;  // requests
   std::string target;  // requests
   int status = 0;      // responses
-  Headers headers;     // trailers of a chunked body included
+  Headers headers;     // without the trailers of a chunked body
   std::string body;
 };
 

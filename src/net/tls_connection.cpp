@@ -220,7 +220,7 @@ error_code TlsConnection::expect_name(const std::string& name) {
   bool accepted;
   if (not_ip) {
     accepted = SSL_set_tlsext_host_name(ssl_.get(), name.c_str()) == 1 &&
-               SSL_set1_host(ssl_.get(), name.c_str()) == 1;
+               X509_VERIFY_PARAM_set1_host(SSL_get0_param(ssl_.get()), name.c_str(), 0) == 1;
     SSL_set_hostflags(ssl_.get(), X509_CHECK_FLAG_NO_PARTIAL_WILDCARDS);
   } else {
     accepted = X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(ssl_.get()), name.c_str()) == 1;

@@ -42,9 +42,9 @@ bool set_times(X509* certificate, Time from, Time until) {
 }
 
 bool set_subject(X509* certificate, std::string_view common_name) {
-  X509_NAME* name = X509_get_subject_name(certificate);
-  const auto add = [name](const char* field, std::string_view value) {
-    return X509_NAME_add_entry_by_txt(name,
+  const Owned<X509_NAME, X509_NAME_free> name(X509_NAME_new());
+  const auto add = [&name](const char* field, std::string_view value) {
+    return X509_NAME_add_entry_by_txt(name.get(),
                                       field,
                                       MBSTRING_UTF8,
                                       reinterpret_cast<const unsigned char*>(value.data()),
@@ -52,12 +52,17 @@ bool set_subject(X509* certificate, std::string_view common_name) {
                                       -1,
                                       0) == 1;
   };
-  return add("O", kOrganization) && add("CN", bounded_name(common_name, kCommonNameLimit));
+  return name && add("O", kOrganization) &&
+         add("CN", bounded_name(common_name, kCommonNameLimit)) &&
+         X509_set_subject_name(certificate, name.get()) == 1;
 }
 
 /// A P-256 key goes in as the point it is: X509_set_pubkey would encode it and decode that again,
-/// which takes longer than making and signing the certificate.
+/// which takes longer than making and signing the certificate. OpenSSL 4 no longer allows that.
 bool set_public_key(X509* certificate, const PrivateKey& key) {
+#if OPENSSL_VERSION_MAJOR >= 4
+  return X509_set_pubkey(certificate, key.get()) == 1;
+#else
   unsigned char point[65];
   std::size_t size = 0;
   char group[32] = {};
@@ -81,6 +86,7 @@ bool set_public_key(X509* certificate, const PrivateKey& key) {
   }
   OPENSSL_free(copy);
   return false;
+#endif
 }
 
 bool add_extension(X509* certificate, X509* issuer, int nid, const char* value) {

@@ -105,7 +105,7 @@ Result<Done> Stream::secure(const Target& target) {
     X509_VERIFY_PARAM_set1_ip_asc(SSL_get0_param(session_.get()), name.c_str());
   } else {
     SSL_set_tlsext_host_name(session_.get(), name.c_str());
-    SSL_set1_host(session_.get(), name.c_str());
+    X509_VERIFY_PARAM_set1_host(SSL_get0_param(session_.get()), name.c_str(), 0);
   }
   SSL_set_fd(session_.get(), socket_.get());
   for (;;) {

@@ -50,7 +50,7 @@ Error not_graftable(const Finding& finding) {
 }
 
 std::string meta_with_size(const std::string& meta, std::uint64_t size) {
-  boost::json::error_code error;
+  boost::system::error_code error;
   auto parsed = boost::json::parse(meta, error);
   if (auto* object = parsed.if_object()) {
     (*object)["Size"] = size;

@@ -10,6 +10,7 @@
 #include "baokeeper/pki/jwks.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace baokeeper::job {
 namespace peer_sweep_test {

@@ -44,6 +44,8 @@ class Reason {
   std::string_view text() const;
   operator std::string_view() const { return text(); }
   operator std::string() const { return std::string(text()); }
+  /// How fmt prints it.
+  friend std::string_view format_as(const Reason& reason) { return reason.text(); }
   constexpr bool empty() const { return row_ == 0 && unlisted_ == nullptr; }
   void clear() { *this = Reason(); }
 

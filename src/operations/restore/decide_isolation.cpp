@@ -8,6 +8,7 @@
 #include "baokeeper/api/restore_test.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace baokeeper::operations::restore {
 namespace {

@@ -2,6 +2,7 @@
 #include "preflight_checks.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -19,6 +19,7 @@
 #include "baokeeper/servers/quorum.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

@@ -17,6 +17,7 @@
 #include "baokeeper/api/raft/standby.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>

@@ -6,6 +6,7 @@
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -80,18 +81,18 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
   add(fmt::format("{} {} {}",
                   fmt::join(oidc.jwks_pems, ","),
                   fmt::join(credentials, ","),
-                  fmt::join(std::initializer_list<std::int64_t>{release.fast_raft_timings,
-                                                                static_cast<int>(platform),
-                                                                replicas,
-                                                                partition,
-                                                                on_delete,
-                                                                self_init,
-                                                                labelled,
-                                                                live != nullptr,
-                                                                serve_acme,
-                                                                read_replicas,
-                                                                holds_drains,
-                                                                holds_last_volume},
+                  fmt::join(std::vector<std::int64_t>{release.fast_raft_timings,
+                                                      static_cast<int>(platform),
+                                                      replicas,
+                                                      partition,
+                                                      on_delete,
+                                                      self_init,
+                                                      labelled,
+                                                      live != nullptr,
+                                                      serve_acme,
+                                                      read_replicas,
+                                                      holds_drains,
+                                                      holds_last_volume},
                             ",")));
   for (const auto& endpoint : api_server.endpoints) {
     add(endpoint.address, std::to_string(endpoint.port));

@@ -5,6 +5,7 @@
 #include "baokeeper/async/task_group.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

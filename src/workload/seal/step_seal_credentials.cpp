@@ -13,6 +13,7 @@
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

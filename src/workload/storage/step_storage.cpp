@@ -17,6 +17,7 @@
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 

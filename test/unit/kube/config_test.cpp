@@ -145,8 +145,20 @@ TEST_F(ConfigTest, ServerUrlsOfAllForms) {
     EXPECT_EQ(config->tls, row.tls);
     EXPECT_EQ(config->path_prefix, row.prefix);
   }
-  for (const char* url :
-       {"", "10.0.0.1:6443", "ftp://a", "https://", "https://me:pw@a", "https://a:0"}) {
+  for (const char* url : {"",
+                          "10.0.0.1:6443",
+                          "ftp://a",
+                          "https://",
+                          "https://me:pw@a",
+                          "https://a:0",
+                          "https://a:65536",
+                          "https://a:443x",
+                          "https://a:",
+                          "https://fd00::1",
+                          "https://[fd00::1",
+                          "https://a/b?c",
+                          "https://a#b",
+                          "https://a/b c"}) {
     const auto config = load(
         "current-context: c\ncontexts: [{name: c, context: {cluster: k}}]\n"
         "clusters: [{name: k, cluster: {server: '" +

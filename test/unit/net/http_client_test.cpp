@@ -263,6 +263,7 @@ TEST_F(HttpClientTest, ReadsOneByteChunks) {
   const auto response = send(serve_raw(chunks_byte_by_byte), request("GET"));
   ASSERT_TRUE(response.ok());
   EXPECT_EQ(response->body, "hello world");
+  EXPECT_EQ(response->headers.get("Trailer"), "");
   EXPECT_EQ(client_.idle_connections(), 1u);
 }
 
