@@ -1,19 +1,17 @@
-# The toolchain of a release: clang builds for BAOKEEPER_ARCHITECTURE with the Debian packages of dev/releasing/packages.txt,
-# never with those of this machine. dev/release passes BAOKEEPER_SYSROOT.
+# The toolchain of the static programs: clang builds for BAOKEEPER_ARCHITECTURE, or else for this machine's, with the Debian
+# packages of dev/releasing/packages.txt, never with those of this machine. dev/build passes BAOKEEPER_SYSROOT.
 set(CMAKE_SYSTEM_NAME Linux)
 if(BAOKEEPER_ARCHITECTURE STREQUAL "arm64")
   set(CMAKE_SYSTEM_PROCESSOR aarch64)
 elseif(BAOKEEPER_ARCHITECTURE STREQUAL "amd64")
   set(CMAKE_SYSTEM_PROCESSOR x86_64)
 else()
-  message(FATAL_ERROR "BAOKEEPER_ARCHITECTURE is '${BAOKEEPER_ARCHITECTURE}': use the preset release-amd64 or release-arm64")
+  set(CMAKE_SYSTEM_PROCESSOR ${CMAKE_HOST_SYSTEM_PROCESSOR})
 endif()
 if(NOT BAOKEEPER_SYSROOT)
-  set(BAOKEEPER_SYSROOT "$ENV{BAOKEEPER_SYSROOT}")
-endif()
-if(NOT EXISTS "${BAOKEEPER_SYSROOT}/usr/include")
-  message(FATAL_ERROR "BAOKEEPER_SYSROOT names no directory with Debian's packages. Run: "
-                      "BAOKEEPER_SYSROOT=$(dev/releasing/sysroot.py ${BAOKEEPER_ARCHITECTURE}) dev/build --preset release-${BAOKEEPER_ARCHITECTURE}")
+  execute_process(COMMAND ${CMAKE_CURRENT_LIST_DIR}/../dev/releasing/sysroot.py ${BAOKEEPER_ARCHITECTURE}
+                  OUTPUT_VARIABLE found OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+  set(BAOKEEPER_SYSROOT ${found} CACHE PATH "Debian's packages, unpacked")
 endif()
 # CMake tries the compiler in projects of its own, which read this file again.
 set(CMAKE_TRY_COMPILE_PLATFORM_VARIABLES BAOKEEPER_ARCHITECTURE BAOKEEPER_SYSROOT)

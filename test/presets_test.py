@@ -19,11 +19,11 @@ ROOT = Path(__file__).resolve().parents[1]
 
 
 def presets():
-    """Those with a toolchain file need the libraries that dev/release fetches, and it does not call dev/build for them."""
+    """Those for a named architecture need libraries that have to be fetched."""
     every = {one["name"]: one for one in json.loads((ROOT / "CMakePresets.json").read_text())["configurePresets"]}
 
     def crosses(preset):
-        return "toolchainFile" in preset or ("inherits" in preset and crosses(every[preset["inherits"]]))
+        return "BAOKEEPER_ARCHITECTURE" in preset.get("cacheVariables", {}) or ("inherits" in preset and crosses(every[preset["inherits"]]))
 
     return [name for name, preset in every.items() if not preset.get("hidden") and not crosses(preset)]
 
@@ -45,7 +45,7 @@ class Clone:
         elif self.cache.exists():
             self.cache.rmdir()
         command = [self.root / "dev" / "build", "--preset", preset, "help"]
-        environment = {**os.environ, "CCACHE_DIR": str(self.cache)}
+        environment = {**os.environ, "CCACHE_DIR": str(self.cache), "BAOKEEPER_SYSROOT": "/"}  # so that nothing is fetched
         subprocess.run(command, env=environment, stdout=subprocess.DEVNULL, check=True)
         return json.loads((self.root / "build" / preset / "compile_commands.json").read_text())
 

@@ -1,16 +1,17 @@
 #!/usr/bin/python3
-"""The Debian packages that a release is linked with, unpacked into a directory for each architecture.
+"""The packages of Debian 13 that the static programs are linked with, unpacked into a directory for each architecture.
 
-usage: dev/releasing/sysroot.py amd64|arm64    unpack them if need be, and print the directory
+usage: dev/releasing/sysroot.py [amd64|arm64]  unpack them if need be, and print the directory; default: for this machine
        dev/releasing/sysroot.py --newest       write the newest versions into packages.txt
 
-The machine's own packages and its list of architectures stay as they are: apt works on a state of its own, with the
-machine's sources and keys. Packages and directories are kept in $RELEASE_CACHE (default ~/.cache/baokeeper-release).
+It works on any Debian or Ubuntu, whose own packages stay as they are: apt gets a state and sources of its own. Packages
+and directories are kept in $RELEASE_CACHE (default ~/.cache/baokeeper-release).
 """
 
 import fcntl
 import hashlib
 import os
+import platform
 import re
 import shutil
 import subprocess
@@ -20,6 +21,8 @@ from pathlib import Path
 LIST = Path(__file__).resolve().parent / "packages.txt"
 CACHE = Path(os.environ.get("RELEASE_CACHE") or Path.home() / ".cache/baokeeper-release")
 ARCHITECTURES = ("amd64", "arm64")
+SUITE = "trixie"
+KEYS = "/usr/share/keyrings/debian-archive-keyring.gpg"
 
 
 def pinned():
@@ -28,9 +31,31 @@ def pinned():
     return dict(row.split("=", 1) for row in rows if row)
 
 
-def apt(architecture, program, *arguments, directory=None):
-    """What the program prints. Nothing of the machine's apt is changed."""
-    state = CACHE / "apt" / architecture
+def output(*command):
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
+def native():
+    return output("dpkg", "--print-architecture").strip()
+
+
+def sources():
+    """Where apt finds SUITE: at the mirrors from which this machine gets its own Debian, or else at Debian's."""
+    system = platform.freedesktop_os_release()
+    own = system.get("VERSION_CODENAME") if system["ID"] == "debian" else None
+    listed = output("apt-get", "indextargets", "--no-release-info", "--format", "$(RELEASE) $(COMPONENT) $(REPO_URI)")
+    rows = [line.split() for line in listed.splitlines()]
+    text = ""
+    for suffix in ("", "-security"):
+        # Other people's repositories name their suites after Debian's, too.
+        mirrors = [row[2] for row in rows if row[:2] == [f"{own}{suffix}", "main"] and "debian" in row[2]]
+        text += f"deb [signed-by={KEYS}] {next(iter(mirrors), f'http://deb.debian.org/debian{suffix}')} {SUITE}{suffix} main\n"
+    return text
+
+
+def apt(architecture, program, *arguments, directory=None, own_sources=False):
+    """What the program prints about SUITE, or about the machine's own sources. Nothing of the machine's apt is changed."""
+    state = CACHE / "apt" / (architecture if own_sources else f"{SUITE}-{architecture}")
     for part in ("state/lists/partial", "cache/archives/partial"):
         (state / part).mkdir(parents=True, exist_ok=True)
     (state / "state/status").touch()
@@ -42,6 +67,9 @@ def apt(architecture, program, *arguments, directory=None):
         "Dir::State::status": state / "state/status",
         "Dir::Cache": state / "cache",
     }
+    if not own_sources:
+        (state / "sources.list").write_text(sources())
+        settings |= {"Dir::Etc::SourceList": state / "sources.list", "Dir::Etc::SourceParts": "-", "APT::Default-Release": ""}
     options = [word for name, value in settings.items() for word in ("-o", f"{name}={value}")]
     done = subprocess.run(
         [program, *options, *arguments], cwd=directory, capture_output=True, text=True, timeout=900, check=False
@@ -51,14 +79,18 @@ def apt(architecture, program, *arguments, directory=None):
     return done.stdout
 
 
+def offered(architecture):
+    """Package -> the versions that Debian has of it now, the newest first."""
+    apt(architecture, "apt-get", "update", "--error-on=any")
+    found = {}
+    for package, version in re.findall(r"^ *(\S+) \| +(\S+) \|", apt(architecture, "apt-cache", "madison", *pinned()), re.MULTILINE):
+        found.setdefault(package, []).append(version)
+    return found
+
+
 def newest():
     """Writes the newest versions that both architectures have."""
-    candidates = {}
-    for architecture in ARCHITECTURES:
-        apt(architecture, "apt-get", "update")
-        listed = apt(architecture, "apt-cache", "policy", *pinned())
-        candidates[architecture] = dict(re.findall(r"^(\S+):\n  Installed: .*\n  Candidate: (\S+)", listed, re.MULTILINE))
-    first, second = (candidates[architecture] for architecture in ARCHITECTURES)
+    first, second = ({package: versions[0] for package, versions in offered(one).items()} for one in ARCHITECTURES)
     for package in pinned():
         if first.get(package) != second.get(package) or package not in first:
             raise SystemExit(
@@ -74,62 +106,67 @@ def newest():
 
 
 def archive(architecture, package, version):
-    """The package's file, fetched if need be."""
-    kept = CACHE / "packages" / architecture
-    kept.mkdir(parents=True, exist_ok=True)
-    epochless = version.partition(":")[2] or version
-    quoted = version.replace(":", "%3a")
-
-    def found():
-        names = (f"{package}_{text}_{kind}.deb" for text in (quoted, epochless) for kind in (architecture, "all"))
-        return next((kept / name for name in names if (kept / name).exists()), None)
-
-    if not found():
-        if package not in apt(architecture, "apt-cache", "madison", package):
-            apt(architecture, "apt-get", "update")
-        listed = apt(architecture, "apt-cache", "madison", package)
-        if version not in re.findall(r"\| +(\S+) +\|", listed):
-            apt(architecture, "apt-get", "update")
-            listed = apt(architecture, "apt-cache", "madison", package)
-        if version not in re.findall(r"\| +(\S+) +\|", listed):
-            raise SystemExit(
-                f"Debian no longer has {package} {version}, which dev/releasing/packages.txt names for {architecture}. "
-                "Run dev/releasing/sysroot.py --newest, and commit the new versions"
-            )
-        apt(architecture, "apt-get", "download", f"{package}={version}", directory=kept)
-    return found()
+    """The package's file, if it has been fetched."""
+    texts = (version.replace(":", "%3a"), version.partition(":")[2] or version)
+    files = (CACHE / "packages" / architecture / f"{package}_{text}_{kind}.deb" for text in texts for kind in (architecture, "all"))
+    return next((file for file in files if file.exists()), None)
 
 
-def sysroot(architecture):
-    """The directory with exactly what packages.txt names. One name for one content, so that no build reads old files."""
-    rows = "\n".join(f"{package}={version}" for package, version in pinned().items())
-    directory = CACHE / "sysroot" / f"{architecture}-{hashlib.sha256(rows.encode()).hexdigest()[:12]}"
+def fetch(architecture, exact):
+    """Package -> the version that is fetched. Debian removes a version when it publishes a fix."""
+    versions = pinned()
+    lacking = [package for package, version in versions.items() if not archive(architecture, package, version)]
+    if lacking:
+        print(f"fetching {len(lacking)} packages of Debian 13 for {architecture}", file=sys.stderr)
+        there = offered(architecture)
+        for package in (package for package in lacking if versions[package] not in there.get(package, [])):
+            gone = f"Debian no longer has {package} {versions[package]}, which dev/releasing/packages.txt names for {architecture}"
+            if exact or package not in there:
+                raise SystemExit(f"{gone}. Run dev/releasing/sysroot.py --newest, and commit the new versions")
+            versions[package] = there[package][0]
+            print(f"{gone}; this build takes {versions[package]}", file=sys.stderr)
+        kept = CACHE / "packages" / architecture
+        kept.mkdir(parents=True, exist_ok=True)
+        apt(architecture, "apt-get", "download", *(f"{package}={versions[package]}" for package in lacking), directory=kept)
+    return versions
+
+
+def unpack(architecture, versions, directory):
+    """Beside the files, control/PACKAGE describes each package, and `packages`, written last, says whose each file is."""
+    shutil.rmtree(directory, ignore_errors=True)
+    (directory / "control").mkdir(parents=True)
+    contents = []
+    for package, version in versions.items():
+        file = archive(architecture, package, version)
+        (directory / "control" / package).write_text(output("dpkg-deb", "--field", file))
+        names = output("dpkg-deb", "--vextract", file, directory).splitlines()
+        contents += [f"{package}\t{name[1:]}\n" for name in names if not name.endswith("/")]
+    (directory / "packages").write_text("".join(contents))
+
+
+def sysroot(architecture, exact=False):
+    """The directory with what packages.txt names. Unless `exact`, a version that is gone is replaced by the newest."""
     CACHE.mkdir(parents=True, exist_ok=True)
     with open(CACHE / "lock", "w", encoding="utf-8") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)
+        versions = fetch(architecture, exact)
+        # One name for one content, so that no build reads old files.
+        rows = "\n".join(f"{package}={version}" for package, version in versions.items())
+        directory = CACHE / "sysroot" / f"{architecture}-{hashlib.sha256(rows.encode()).hexdigest()[:12]}"
         if not (directory / "packages").exists():
-            shutil.rmtree(directory, ignore_errors=True)
-            directory.mkdir(parents=True)
-            contents = []
-            for package, version in pinned().items():
-                file = archive(architecture, package, version)
-                subprocess.run(["dpkg-deb", "--extract", file, directory], check=True)
-                listed = subprocess.run(["dpkg-deb", "--fsys-tarfile", file], capture_output=True, check=True).stdout
-                names = subprocess.run(["tar", "--list"], input=listed, capture_output=True, check=True).stdout.decode()
-                contents += [f"{package}\t{name[1:]}\n" for name in names.splitlines() if not name.endswith("/")]
-            (directory / "packages").write_text("".join(contents))
+            unpack(architecture, versions, directory)
     return directory
 
 
 def tool(package):
     """The directory with the newest version of a package for this machine, unpacked: for tests, which ship nothing."""
-    architecture = subprocess.run(["dpkg", "--print-architecture"], capture_output=True, text=True, check=True).stdout.strip()
+    architecture = native()
     directory = CACHE / "tools" / package
     if not directory.exists():
-        apt(architecture, "apt-get", "update")
+        apt(architecture, "apt-get", "update", own_sources=True)
         kept = CACHE / "packages/tools"
         kept.mkdir(parents=True, exist_ok=True)
-        apt(architecture, "apt-get", "download", package, directory=kept)
+        apt(architecture, "apt-get", "download", package, directory=kept, own_sources=True)
         fresh = directory.with_suffix(".new")
         fresh.mkdir(parents=True, exist_ok=True)
         subprocess.run(["dpkg-deb", "--extract", next(kept.glob(f"{package}_*.deb")), fresh], check=True)
@@ -140,8 +177,8 @@ def tool(package):
 def main():
     if sys.argv[1:] == ["--newest"]:
         newest()
-    elif len(sys.argv) == 2 and sys.argv[1] in ARCHITECTURES:
-        print(sysroot(sys.argv[1]))
+    elif len(sys.argv) <= 2 and (architecture := (sys.argv[1:] or [native()])[0]) in ARCHITECTURES:
+        print(sysroot(architecture))
     else:
         raise SystemExit(__doc__.partition("\n\n")[2].partition("\n\n")[0])
 
