@@ -20,3 +20,11 @@ endforeach()
 add_test(NAME hardening_test COMMAND Python3::Interpreter -B ${CMAKE_SOURCE_DIR}/test/hardening_test.py)
 set_tests_properties(hardening_test PROPERTIES LABELS toolchain TIMEOUT 1800)
 baokeeper_label(needs=static_binary hardening_test)
+
+# With Asio as headers and none of our options: it asks what the library itself does.
+add_executable(toolchain_asio asio_facts.cpp)
+target_include_directories(toolchain_asio SYSTEM PRIVATE ${BOOST_HEADERS})
+target_compile_options(toolchain_asio PRIVATE -Wall -Wextra -Werror)
+target_link_libraries(toolchain_asio PRIVATE gtest gtest_main)
+add_test(NAME toolchain_asio COMMAND toolchain_asio --gtest_brief=1)
+set_tests_properties(toolchain_asio PROPERTIES LABELS toolchain TIMEOUT 30)
