@@ -28,7 +28,7 @@ constexpr std::int64_t kLeastHardened = 3;
 /// The static seal and self-initialisation came with 2.4.0.
 const Version kOldestVersion{2, 4, 0, {}};
 
-std::string quoted(std::string_view text) { return "\"" + std::string(text) + "\""; }
+std::string in_quotes(std::string_view text) { return "\"" + std::string(text) + "\""; }
 
 void check_version(const Cluster& cluster, Problems& problems) {
   const auto version = parse_version(cluster.version());
@@ -36,7 +36,7 @@ void check_version(const Cluster& cluster, Problems& problems) {
     invalid(problems,
             "spec.version",
             "must be a whole version such as 2.7.2, with an optional leading v; " +
-                quoted(cluster.version()) + " is none");
+                in_quotes(cluster.version()) + " is none");
   } else if (*version < kOldestVersion) {
     not_supported(problems,
                   "spec.version",
