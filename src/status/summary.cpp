@@ -5,6 +5,7 @@
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -260,22 +261,26 @@ Condition held(const Facts& facts) {
                               "The operator looks after the cluster.");
 }
 
-Condition restarting(const Facts& facts) {
+Condition restarting(const api::Cluster& cluster, const Facts& facts) {
   constexpr auto kType = condition::kRestarting;
   if (!facts.restarting.empty()) {
     return make_condition(kType, ConditionStatus::True, "RestartInProgress", facts.restarting);
   }
-  if (facts.restart_brings) {
+  if (!facts.older_servers.empty()) {
     return make_condition(
         kType,
         ConditionStatus::False,
         "NewerTemplateWaits",
-        fmt::format("The servers run as an earlier release of the operator made them. What this "
-                    "one does better comes with their next restart{}. For it now, set "
-                    "spec.runtime.restartAt to a new value.",
+        fmt::format("These servers still run the program of an earlier release of the operator: "
+                    "{}. This release's fixes reach them with their next restart{}. To restart "
+                    "them one by one, set spec.runtime.restartAt to a new value, or run: kubectl "
+                    "baokeeper restart {} -n {}",
+                    fmt::join(facts.older_servers, ", "),
                     facts.reads_briefly
                         ? "; until then a restore fails whose upload takes longer than 30 s"
-                        : ""));
+                        : "",
+                    cluster.key.name,
+                    cluster.key.namespace_));
   }
   return make_condition(kType, ConditionStatus::False, "Idle", "No restart is under way.");
 }
@@ -412,7 +417,7 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   set_app_armor(cluster, facts, conditions, now);
   set_warnings(cluster, facts, conditions, now);
   set(held(facts));
-  set(restarting(facts));
+  set(restarting(cluster, facts));
   if (facts.waiting.empty()) {
     api::remove_condition(conditions, condition::kRequestsWaiting);
   } else {

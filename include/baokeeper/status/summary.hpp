@@ -149,8 +149,9 @@ struct Facts {
   Restoring restoring;
   std::string restarting;        // sentence while pods are restarted for a changed template
   bool restart_blocked = false;  // ... and have waited for long
-  bool restart_brings = false;   // pods of an earlier release run, and nothing restarts them
-  bool reads_briefly = false;    // ... whose servers read a request for 30 s at most
+  /// The pods that an earlier release made, and that nothing restarts.
+  std::vector<std::string> older_servers;
+  bool reads_briefly = false;  // ... whose servers read a request for 30 s at most
   bool root_token_kept = false;
   std::vector<api::Problem> login_risks;  // who else could log in as the operator
   std::string logins_unknown;             // sentence while the keys of a login cannot be read

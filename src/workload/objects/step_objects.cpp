@@ -255,8 +255,12 @@ async::Task<Next> step_objects(Pass& pass) {
     if (pass.error) {
       co_return Next::Continue;
     }
-    pass.facts.restart_brings = live.view && !held && !is_frozen(pass.cluster) &&
-                                !api::upgrade_status(pass.cluster) && accepted.has_value();
+    if (live.view && !held && !is_frozen(pass.cluster) && !api::upgrade_status(pass.cluster) &&
+        accepted) {
+      for (int ordinal = 0; ordinal < live.view->replicas; ++ordinal) {
+        pass.facts.older_servers.push_back(seen.pod_name(ordinal));
+      }
+    }
     pass.facts.reads_briefly =
         accepted &&
         kube::text_at(accepted->pods, {"metadata", "annotations", api::kRequestReadAnnotation})

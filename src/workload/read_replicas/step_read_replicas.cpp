@@ -160,6 +160,19 @@ std::string work_of(const ReadReplicas& seen, const ReadReplicaStep& step) {
              : "Read replicas that were stopped are removed.";
 }
 
+/// Their StatefulSet gets a new release's template at once, but a pod restarts only for what spec
+/// asks. Revisions are compared, because an admission webhook may rewrite the pods' images.
+void note_older_replicas(Pass& pass, const ReadReplicas& seen) {
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const bool stays_behind = seen.pods_get.in_place && seen.stateful_set &&
+                              pod.settings == seen.pods_get.settings &&
+                              pod.revision != seen.stateful_set->update_revision;
+    if (stays_behind || pod.of_another) {
+      pass.facts.older_servers.push_back(pod.name);
+    }
+  }
+}
+
 }  // namespace
 
 async::Task<Next> step_read_replicas(Pass& pass) {
@@ -177,6 +190,7 @@ async::Task<Next> step_read_replicas(Pass& pass) {
     seen = see_read_replicas(pass);
   }
   seen.pods_get = pods_get;
+  note_older_replicas(pass, seen);
   const Observation& voters = pass.observe();
   if (const auto leaders = servers::active_servers({&voters, &voters.green}); leaders.size() == 1) {
     seen.leader = leaders.front().view();

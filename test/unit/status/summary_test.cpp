@@ -48,10 +48,11 @@ TEST(Summary, ARunningCluster) {
 
 TEST(Summary, ServersOfAnEarlierReleaseSayWhatTheirRestartBrings) {
   Facts facts = running();
-  facts.restart_brings = true;
+  facts.older_servers = {"c-0", "c-read-1"};
   auto restarting = condition(summarize(cluster(), facts, kNow), "Restarting");
   EXPECT_EQ(restarting.status, api::ConditionStatus::False);
   EXPECT_EQ(restarting.reason, "NewerTemplateWaits");
+  EXPECT_NE(restarting.message.find(": c-0, c-read-1. "), std::string::npos);
   EXPECT_EQ(restarting.message.find("restore"), std::string::npos);
   facts.reads_briefly = true;
   restarting = condition(summarize(cluster(), facts, kNow), "Restarting");
