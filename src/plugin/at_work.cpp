@@ -1,5 +1,7 @@
 #include "at_work.hpp"
 
+#include "world.hpp"
+
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
@@ -8,42 +10,6 @@ namespace baokeeper::plugin {
 namespace {
 
 constexpr std::string_view kUsualLease = "openbao-controller-leader.openbao.org";
-
-/// The operator's is the first container.
-const kube::json::array& of_operator_container(const kube::Object& deployment,
-                                               std::string_view list) {
-  static const kube::json::array kNone;
-  const auto& all = kube::array_at(deployment, {"spec", "template", "spec", "containers"});
-  return all.empty() || !all.front().is_object() ? kNone
-                                                 : kube::array_at(all.front().get_object(), {list});
-}
-
-/// A flag wins over its variable.
-std::string operator_setting(const kube::Object& deployment,
-                             const std::string& flag,
-                             std::string_view variable) {
-  std::string value;
-  for (const auto& entry : of_operator_container(deployment, "env")) {
-    if (entry.is_object() && kube::text_at(entry.get_object(), {"name"}) == variable) {
-      value = kube::text_at(entry.get_object(), {"value"});
-    }
-  }
-  std::string_view before;
-  for (const auto& entry : of_operator_container(deployment, "args")) {
-    const std::string_view word = entry.is_string() ? entry.get_string().subview() : "";
-    if (before == flag || word.starts_with(flag + "=")) {
-      value = before == flag ? word : word.substr(flag.size() + 1);
-    }
-    before = word;
-  }
-  return value;
-}
-
-bool looks_after(const kube::Object& deployment, std::string_view where) {
-  const std::string watched = operator_setting(deployment, "--watch-namespace", "WATCH_NAMESPACE");
-  return where.empty() || watched.empty() ||
-         ("," + watched + ",").find("," + std::string(where) + ",") != std::string::npos;
-}
 
 bool uses_lease(const kube::Object& deployment, const kube::Object& lease) {
   const std::string name = operator_setting(deployment, "--leader-lease", "LEADER_LEASE");
@@ -62,6 +28,46 @@ std::optional<kube::json::array> whole_list(const Answer& answer) {
     return std::nullopt;
   }
   return *items;
+}
+
+/// A sentence if no operator that looks after namespace `where` ("" = any) is at work.
+std::string nobody_at_work(std::span<const Answer> answers, std::string_view where) {
+  const auto ours = answers.last<3>();
+  const auto deployments = whole_list(ours[0]);
+  const auto all_leases = whole_list(ours[1]);
+  const auto now = server_time(ours[2]);
+  if (!deployments || !all_leases || !now) {
+    return {};
+  }
+  kube::json::array responsible;
+  for (const auto& item : *deployments) {
+    const kube::Object& deployment = item.get_object();
+    if (!may_watch(deployment, where)) {
+      continue;
+    }
+    if (!elects_leader(deployment) &&
+        kube::number_at(deployment, {"status", "availableReplicas"}) > 0) {
+      return {};
+    }
+    responsible.push_back(item);
+  }
+  const kube::json::array leases = leases_in_use(responsible, *all_leases);
+  if (responsible.empty() && leases.empty()) {
+    return {};  // it may run outside of Kubernetes
+  }
+  std::optional<Time> last;
+  for (const auto& lease : leases) {
+    if (is_lease_alive(lease.get_object(), *now)) {
+      return {};
+    }
+    if (const auto renewed =
+            parse_rfc3339(kube::text_at(lease.get_object(), {"spec", "renewTime"}))) {
+      last = std::max<Time>(last.value_or(*renewed), *renewed);
+    }
+  }
+  return (last ? "No operator has been at work since " + format_rfc3339(*last)
+               : "No operator is at work") +
+         ", so status may be old, and nothing is repaired or begun.";
 }
 
 }  // namespace
@@ -137,47 +143,19 @@ std::vector<Call> with_operator_calls(std::vector<Call> calls) {
   return calls;
 }
 
-std::string operator_absence(std::span<const Answer> answers, std::string_view where) {
-  const auto ours = answers.last<3>();
-  const auto deployments = whole_list(ours[0]);
-  const auto all_leases = whole_list(ours[1]);
-  const auto now = server_time(ours[2]);
-  if (!deployments || !all_leases || !now) {
-    return {};
-  }
-  kube::json::array responsible;
-  for (const auto& item : *deployments) {
-    const kube::Object& deployment = item.get_object();
-    if (!looks_after(deployment, where)) {
-      continue;
-    }
-    if (!elects_leader(deployment) &&
-        kube::number_at(deployment, {"status", "availableReplicas"}) > 0) {
-      return {};
-    }
-    responsible.push_back(item);
-  }
-  const kube::json::array leases = leases_in_use(responsible, *all_leases);
-  if (responsible.empty() && leases.empty()) {
-    return {};  // it may run outside of Kubernetes
-  }
-  std::optional<Time> last;
-  for (const auto& lease : leases) {
-    if (is_lease_alive(lease.get_object(), *now)) {
-      return {};
-    }
-    if (const auto renewed =
-            parse_rfc3339(kube::text_at(lease.get_object(), {"spec", "renewTime"}))) {
-      last = std::max<Time>(last.value_or(*renewed), *renewed);
-    }
-  }
-  return (last ? "No operator has been at work since " + format_rfc3339(*last)
-               : "No operator is at work") +
-         ", so status may be old, and nothing is repaired or begun.";
+kube::json::array operator_deployments(std::span<const Answer> answers) {
+  return whole_list(answers.last<3>()[0]).value_or(kube::json::array());
 }
 
-std::string absence_advice(const std::string& flags) {
-  return "bring the operator back: kubectl baokeeper doctor" + flags;
+Absence operator_absence(std::span<const Answer> answers,
+                         const Namespaces& where,
+                         const Request& request) {
+  if (Absence found = unwatched_clusters(operator_deployments(answers), where, request);
+      !found.empty()) {
+    return found;
+  }
+  return {nobody_at_work(answers, where.size() == 1 ? *where.begin() : std::string()),
+          "bring the operator back: kubectl baokeeper doctor" + repeated_flags(request)};
 }
 
 }  // namespace baokeeper::plugin

@@ -5,6 +5,7 @@
 
 #include "kubectl/kubectl.hpp"
 #include "output/text.hpp"
+#include "watched.hpp"
 
 #include "baokeeper/kube/object.hpp"
 
@@ -30,10 +31,12 @@ bool is_lease_alive(const kube::Object& lease, Time now);
 
 /// `calls`, followed by those that operator_absence() needs.
 std::vector<Call> with_operator_calls(std::vector<Call> calls);
-/// A sentence if no operator looks after namespace `where` ("" = any); otherwise, and in doubt, "".
+/// Empty if they could not be read. REQUIRES: `answers` are those to with_operator_calls()
+kube::json::array operator_deployments(std::span<const Answer> answers);
+/// Why no operator looks after the clusters in `where` (none = anywhere); empty in doubt.
 /// REQUIRES: `answers` are those to with_operator_calls()
-std::string operator_absence(std::span<const Answer> answers, std::string_view where);
-/// What to do about that.
-std::string absence_advice(const std::string& flags);
+Absence operator_absence(std::span<const Answer> answers,
+                         const Namespaces& where,
+                         const Request& request);
 
 }  // namespace baokeeper::plugin

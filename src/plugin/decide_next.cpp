@@ -55,8 +55,9 @@ std::string next_step(const Object& cluster, const View& view, const std::string
                                         "waits above to begin: ") +
              command_for("resume", view.name, flags);
     case State::Unknown:
-      return "the operator has not looked at this cluster yet. If that lasts for a minute: "
-             "kubectl baokeeper doctor" +
+      return "the operator has not looked at this cluster yet. If that lasts for a minute, its "
+             "watchNamespaces or watchSelector may leave the cluster out. Whoever may read its "
+             "Deployment can tell: kubectl baokeeper doctor" +
              flags;
     default:
       break;

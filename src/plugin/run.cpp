@@ -11,16 +11,10 @@ namespace baokeeper::plugin {
 namespace {
 
 /// World::wait for any command: once it has waited for a while, it says if no operator is at work.
-/// Lifetime: `world` outlives it.
+/// Lifetime: `world` and `request` outlive it.
 class WatchfulWait {
  public:
-  WatchfulWait(World& world, const Request& request)
-      : world_(world), flags_(repeated_flags(request)) {
-    constexpr std::string_view kFlag = "--namespace=";
-    for (const std::string& flag : request.kubectl) {
-      where_ = flag.starts_with(kFlag) ? flag.substr(kFlag.size()) : where_;
-    }
-  }
+  WatchfulWait(World& world, const Request& request) : world_(world), request_(request) {}
 
   void operator()(std::chrono::milliseconds length) {
     constexpr std::chrono::seconds kBetweenChecks{10};
@@ -30,16 +24,35 @@ class WatchfulWait {
       return;
     }
     waited_ = {};
-    std::string absence = operator_absence(world_.kubectl.run(with_operator_calls({})), where_);
-    if (!absence.empty() && absence != told_) {
-      world_.err << paragraph("", absence + " To " + absence_advice(flags_), 0) << std::flush;
-      told_ = std::move(absence);
+    if (where_.empty()) {
+      where_ = find_namespace();
+    }
+    Absence absence =
+        operator_absence(world_.kubectl.run(with_operator_calls({})), {where_}, request_);
+    if (!absence.empty() && absence.words != told_) {
+      world_.err << paragraph("", absence.text(), 0) << std::flush;
+      told_ = std::move(absence.words);
     }
   }
 
  private:
+  /// In which the command waits for the operator; "" if that is not known.
+  std::string find_namespace() const {
+    constexpr std::string_view kFlag = "--namespace=";
+    std::string named;
+    for (const std::string& flag : request_.kubectl) {
+      named = flag.starts_with(kFlag) ? flag.substr(kFlag.size()) : named;
+    }
+    if (request_.has("into") || !named.empty()) {
+      return request_.has("into") ? request_.flag("into") : named;
+    }
+    const Answer context =
+        world_.kubectl.run({"config", "view", "--minify", "--output=jsonpath={..namespace}"});
+    return !context.ok() ? "" : context.out.empty() ? "default" : trimmed(context.out);
+  }
+
   World& world_;
-  std::string flags_;
+  const Request& request_;
   std::string where_;
   std::string told_;
   std::chrono::milliseconds waited_{};

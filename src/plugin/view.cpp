@@ -58,6 +58,11 @@ std::vector<Warning> warnings_of(const Object& cluster) {
            format_rfc3339(warning.since)});
     }
   }
+  if (has_older_servers(cluster)) {
+    Warning older = warning_of(condition_of(cluster, api::condition::kRestarting));
+    older.since.clear();  // the condition was False before, too
+    add(std::move(older));
+  }
   return found;
 }
 
@@ -112,6 +117,10 @@ api::Condition condition_of(const Object& object, std::string_view type) {
 
 bool holds(const Object& object, std::string_view type) {
   return condition_of(object, type).status == api::ConditionStatus::True;
+}
+
+bool has_older_servers(const Object& cluster) {
+  return condition_of(cluster, api::condition::kRestarting).reason == "NewerTemplateWaits";
 }
 
 bool has_troubled_servers(const Object& cluster) {

@@ -88,6 +88,9 @@ api::Condition condition_of(const Object& object, std::string_view type);
 /// Its status is "True".
 bool holds(const Object& object, std::string_view type);
 
+/// Some servers run an earlier release's program. Condition Restarting names them, and the command.
+bool has_older_servers(const Object& cluster);
+
 /// Degraded for more than its backups, which hold up no other work.
 bool has_troubled_servers(const Object& cluster);
 /// When a failed backup is tried again. Nothing if it is not, or if that is long overdue.

@@ -84,7 +84,12 @@ std::optional<Seen> look(World& world, const Request& request) {
     return std::nullopt;
   }
   seen.cluster = std::move(parsed.get_object());
-  seen.absence = operator_absence(answers, kube::key_of(seen.cluster).namespace_);
+  seen.absence = operator_absence(answers, {kube::key_of(seen.cluster).namespace_}, request);
+  if (const Absence unseen =
+          unwatched_accesses(operator_deployments(answers), seen.cluster, request);
+      !unseen.empty()) {
+    seen.notes.push_back(unseen.text());
+  }
   if (answers[1].ok()) {
     const auto pods = items_of(answers[1]);
     seen.servers =
@@ -123,15 +128,13 @@ std::optional<Page> page(World& world, const Request& request) {
     return std::nullopt;
   }
   const auto clusters = items_of(answer);
-  const bool of_one_namespace =
-      !request.everywhere && !clusters.empty() && clusters.front().is_object();
-  const std::string absence = operator_absence(
-      answers, of_one_namespace ? kube::key_of(clusters.front().get_object()).namespace_ : "");
+  const Absence absence = operator_absence(answers, namespaces_of(clusters), request);
   Page made;
   if (request.has("output") || request.has("watch")) {
     Object list = status_list_json(clusters);
     if (!absence.empty()) {
-      list["notes"].emplace_array().emplace_back(absence);
+      list["notes"].emplace_array().emplace_back(absence.words);
+      list["next"] = absence.advice;
     }
     made.data = json_line(list);
   }
@@ -148,8 +151,7 @@ std::optional<Page> page(World& world, const Request& request) {
             : "There are no clusters in this namespace. In all: kubectl baokeeper status -A\n";
   }
   if (!absence.empty()) {
-    made.text +=
-        "\n" + paragraph("", absence + " To " + absence_advice(repeated_flags(request)), 0);
+    made.text += "\n" + paragraph("", absence.text(), 0);
   }
   return made;
 }
@@ -187,7 +189,8 @@ int run_status(World& world, const Request& request) {
       // Other commands wait for something new. This one could take an old status for the end.
       if (progress.end == Progress::End::Well &&
           !operator_absence(world.kubectl.run(with_operator_calls({})),
-                            kube::key_of(cluster).namespace_)
+                            {kube::key_of(cluster).namespace_},
+                            request)
                .empty()) {
         progress = {Progress::End::NotYet, "status says ready, but no operator is at work"};
       }

@@ -132,6 +132,7 @@ int run_doctor(World& world, const Request& request) {
                    "No operator has taken a Lease: none is at work.",
                    "What the clusters report below may be old. The operator's log says why."});
   }
+  std::ranges::move(look_at_reach(deployments), std::back_inserter(all));
   std::move(others.begin(), others.end(), std::back_inserter(all));
   if (!answers[6].ok()) {
     add(all, answers[6], "admission", {});
@@ -153,6 +154,7 @@ int run_doctor(World& world, const Request& request) {
           "There is no cluster " + name + " here. All that there are: kubectl baokeeper status -A");
     }
   }
+  std::ranges::move(look_at_unwatched(operators, clusters, request), std::back_inserter(all));
   const array classes = objects_of(answers[4]);
   add(all,
       answers[3],

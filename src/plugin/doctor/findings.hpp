@@ -1,6 +1,7 @@
 // What a doctor's visit finds, from what kubectl answered. Pure.
 #pragma once
 
+#include "../command_line.hpp"
 #include "../kubectl/kubectl.hpp"
 #include "../output/text.hpp"
 
@@ -27,6 +28,12 @@ using Findings = std::vector<Finding>;
 Findings look_at_operator(const kube::json::array& deployments,
                           const kube::json::array& leases,
                           Time now);
+/// Where each of these operators has its rights, and what they amount to.
+Findings look_at_reach(const kube::json::array& deployments);
+/// Clusters, and namespaces of their accesses, that none of these operators watches.
+Findings look_at_unwatched(const kube::json::array& deployments,
+                           const kube::json::array& clusters,
+                           const Request& request);
 /// Those of Baokeeper: the Go operator's have the same labels.
 kube::json::array own_deployments(const kube::json::array& deployments);
 /// The Go operator of the same API, where it works beside Baokeeper, and admission policies that it

@@ -207,6 +207,10 @@ Findings look_at_clusters(const kube::json::array& clusters,
     found.push_back(about_state(cluster, flags, everywhere));
     const std::string subject = found.back().subject;
     look_at_spec(cluster, subject, found);
+    if (has_older_servers(cluster)) {
+      const std::string words = condition_of(cluster, api::condition::kRestarting).message;
+      found.push_back({Grade::Look, subject, harmless(words), {}});
+    }
     if (storage_classes != nullptr) {
       look_at_storage(cluster, subject, *storage_classes, found);
     }

@@ -1,5 +1,6 @@
 // kubectl baokeeper move: the order of its parts. Nothing but the mover pod exists before all
 // checks have passed. From then on each part looks at what is there, so a second run goes on.
+#include "../at_work.hpp"
 #include "../commands/follow.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
@@ -218,6 +219,15 @@ Result<Done> play_move(Move& move) {
     return stopped(
         "This move has begun. Without --check, the command checks again what is needed and goes "
         "on.");
+  }
+  if (!move.begun && !back) {
+    const Absence unseen =
+        unwatched_clusters(operator_deployments(move.world.kubectl.run(with_operator_calls({}))),
+                           {move.namespace_},
+                           move.request);
+    if (!unseen.empty()) {
+      return stopped(unseen.text());
+    }
   }
   if (move.begun) {
     // Loaded again, because the run before may have acted until now.

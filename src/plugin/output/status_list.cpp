@@ -4,7 +4,7 @@ namespace baokeeper::plugin {
 namespace {
 
 /// What a person looks for in a list: what goes on, or what is wrong.
-std::string in_short(const View& view) {
+std::string in_short(const Object& cluster, const View& view) {
   if (!view.operations.empty()) {
     const auto& one = view.operations.front();
     std::string words = one.kind;
@@ -18,6 +18,9 @@ std::string in_short(const View& view) {
   }
   const bool wrong =
       view.state == State::Warning || view.state == State::Down || view.state == State::NeedsYou;
+  if (!wrong && has_older_servers(cluster)) {
+    return "pods of an older operator";
+  }
   return !wrong || view.warnings.empty() ? "" : first_sentence(view.warnings.front().message);
 }
 
@@ -48,7 +51,7 @@ std::string status_list(const kube::json::array& clusters,
          view.version.empty() ? "-" : view.version,
          view.leader.empty() ? "-" : view.leader,
          since(kube::text_at(cluster, {"metadata", "creationTimestamp"}), now),
-         printable(in_short(view))});
+         printable(in_short(cluster, view))});
     if (everywhere) {
       rows.back().insert(rows.back().begin(), view.where);
     }

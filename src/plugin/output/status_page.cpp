@@ -1,6 +1,5 @@
 #include "status_page.hpp"
 
-#include "../at_work.hpp"
 #include "cluster_status.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -219,7 +218,7 @@ std::string status_page(const Seen& seen, const Style& style) {
   const View view = view_with_manifests(seen);
   std::string text = heading(seen, view, style);
   if (!seen.absence.empty()) {
-    text += paragraph("", seen.absence, 0);
+    text += paragraph("", seen.absence.words, 0);
   }
   if (!seen.servers.empty()) {
     text += "\n" + servers_table(seen.servers);
@@ -245,10 +244,10 @@ std::string status_page(const Seen& seen, const Style& style) {
     text += "\n" + paragraph("", note, 0);
   }
   return text + "\n" +
-         paragraph(style.strong("next:"),
-                   seen.absence.empty() ? next_step(seen.cluster, view, seen.flags)
-                                        : absence_advice(seen.flags),
-                   0);
+         paragraph(
+             style.strong("next:"),
+             seen.absence.empty() ? next_step(seen.cluster, view, seen.flags) : seen.absence.advice,
+             0);
 }
 
 Object status_json(const Seen& seen) {
@@ -271,8 +270,8 @@ Object status_json(const Seen& seen) {
   made["servers"] = std::move(servers);
   kube::json::array notes(seen.notes.begin(), seen.notes.end());
   if (!seen.absence.empty()) {
-    notes.emplace_back(seen.absence);
-    made["next"] = absence_advice(seen.flags);
+    notes.emplace_back(seen.absence.words);
+    made["next"] = seen.absence.advice;
   }
   made["notes"] = std::move(notes);
   return made;

@@ -4,6 +4,7 @@
 #include "../access/manifests.hpp"
 #include "../servers.hpp"
 #include "../view.hpp"
+#include "../watched.hpp"
 #include "text.hpp"
 
 #include <string>
@@ -19,7 +20,7 @@ struct Seen {
   Time now;
   std::string flags;  // as view_of() takes them
   Manifests manifests;
-  std::string absence{};  // says that no operator is at work; "" if one may be
+  Absence absence{};
 };
 
 /// One line for each cluster of a list; with their namespaces where `everywhere`.

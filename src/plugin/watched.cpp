@@ -1,0 +1,212 @@
+#include "watched.hpp"
+
+#include "output/text.hpp"
+
+#include "baokeeper/api/other_operator.hpp"
+#include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/text.hpp"
+
+#include <algorithm>
+#include <utility>
+
+namespace baokeeper::plugin {
+namespace {
+
+using kube::Object;
+using kube::text_at;
+using kube::json::array;
+
+constexpr const char* kFlag = "--watch-namespace";
+constexpr std::string_view kVariable = "WATCH_NAMESPACE";
+
+std::string joined(const Namespaces& names, std::string_view between) {
+  std::string text;
+  for (const std::string& name : names) {
+    text.append(text.empty() ? "" : between).append(name);
+  }
+  return text;
+}
+
+bool is_baokeeper(const Object& deployment) {
+  return api::other_program(deployment) == api::OtherProgram::None;
+}
+
+bool has_flag(const Object& deployment) { return !operator_setting(deployment, kFlag, {}).empty(); }
+
+/// Whether the variable may come from a ConfigMap, a Secret or a field of the pod.
+bool takes_variable_from_elsewhere(const Object& deployment) {
+  for (const auto& entry : of_operator_container(deployment, "env")) {
+    if (entry.is_object() && text_at(entry.get_object(), {"name"}) == kVariable) {
+      return entry.get_object().contains("valueFrom");
+    }
+  }
+  return !of_operator_container(deployment, "envFrom").empty();
+}
+
+/// Helm has other names for the flags that choose the Kubernetes cluster and the person.
+std::string helm_flags(const Request& request) {
+  constexpr std::pair<std::string_view, std::string_view> kNames[] = {
+      {"--context=", "--kube-context="},
+      {"--kubeconfig=", "--kubeconfig="},
+      {"--server=", "--kube-apiserver="},
+      {"--as=", "--kube-as-user="},
+      {"--as-group=", "--kube-as-group="}};
+  std::string text;
+  for (const std::string& flag : request.kubectl) {
+    for (const auto& [ours, helms] : kNames) {
+      if (flag.starts_with(ours)) {
+        text += " " + shell_word(std::string(helms) + flag.substr(ours.size()));
+      }
+    }
+  }
+  return text;
+}
+
+/// How to make `deployment` watch `all`, by whatever keeps it. It continues a sentence.
+std::string how_to_watch(const Object& deployment, const Namespaces& all, const Request& request) {
+  const std::string chart(kube::label_of(deployment, "helm.sh/chart"));
+  const auto key = kube::key_of(deployment);
+  if (chart.empty() || has_flag(deployment)) {
+    return ": set " + std::string(has_flag(deployment) ? kFlag : kVariable) + " of Deployment " +
+           key.name + " in " + key.namespace_ + " to " + joined(all, ",") +
+           ", and copy the operator's Role and RoleBinding from a namespace that it watches.";
+  }
+  const std::string value = ": set watchNamespaces to [" + joined(all, ", ") + "] in the values ";
+  if (const std::string flux(kube::label_of(deployment, "helm.toolkit.fluxcd.io/name"));
+      !flux.empty()) {
+    return value + "of HelmRelease " + flux + ".";
+  }
+  const auto release = kube::annotation_of(deployment, "meta.helm.sh/release-name");
+  if (release.empty()) {  // Argo CD and `helm template` leave no release that Helm could upgrade
+    return value + "that its chart is rendered with.";
+  }
+  // As a number, a namespace such as 2024 would not pass the chart's schema.
+  return " (CHART is the chart that you installed, " + chart + "): helm upgrade " +
+         shell_word(release) + " CHART -n " + key.namespace_ + helm_flags(request) +
+         " --reuse-values --set-string " + shell_word("watchNamespaces={" + joined(all, ",") + "}");
+}
+
+/// `near`: a namespace whose operator is the one to extend, or "". `effect` ends the sentence.
+Absence unwatched(const array& deployments,
+                  Namespaces missing,
+                  std::string_view near,
+                  std::string_view effect,
+                  const Request& request) {
+  const Object* chosen = nullptr;
+  std::size_t installations = 0;
+  for (const auto& item : deployments) {
+    const Object& deployment = item.get_object();
+    const bool ours = is_baokeeper(deployment);
+    if (!ours && kube::number_at(deployment, {"spec", "replicas"}, 1) == 0) {
+      continue;  // it was taken over
+    }
+    std::erase_if(missing, [&](const std::string& name) { return may_watch(deployment, name); });
+    if (ours && may_watch(deployment, near)) {
+      chosen = chosen == nullptr ? &deployment : chosen;
+      ++installations;
+    }
+  }
+  if (chosen == nullptr || missing.empty()) {
+    return {};
+  }
+  Namespaces all = watched_namespaces(*chosen).value_or(Namespaces());
+  all.insert(missing.begin(), missing.end());
+  const std::string add = missing.size() == 1 ? "add it to " : "add them to ";
+  return {"No operator watches " + namespaces_text(missing) + ", so " + std::string(effect) + ".",
+          harmless(add +
+                   (installations == 1 ? "the operator's namespaces"
+                                       : "the namespaces of one operator, such as this one") +
+                   how_to_watch(*chosen, all, request))};
+}
+
+}  // namespace
+
+const array& of_operator_container(const Object& deployment, std::string_view list) {
+  static const array kNone;
+  const auto& all = kube::array_at(deployment, {"spec", "template", "spec", "containers"});
+  // The operator's is the first container.
+  return all.empty() || !all.front().is_object() ? kNone
+                                                 : kube::array_at(all.front().get_object(), {list});
+}
+
+std::string operator_setting(const Object& deployment,
+                             const std::string& flag,
+                             std::string_view variable) {
+  std::string value;
+  for (const auto& entry : of_operator_container(deployment, "env")) {
+    if (entry.is_object() && text_at(entry.get_object(), {"name"}) == variable) {
+      value = text_at(entry.get_object(), {"value"});
+    }
+  }
+  std::string_view before;
+  for (const auto& entry : of_operator_container(deployment, "args")) {
+    const std::string_view word = entry.is_string() ? entry.get_string().subview() : "";
+    if (before == flag || word.starts_with(flag + "=")) {
+      value = before == flag ? word : word.substr(flag.size() + 1);
+    }
+    before = word;
+  }
+  return value;
+}
+
+std::optional<Namespaces> watched_namespaces(const Object& deployment) {
+  const std::string text = operator_setting(deployment, kFlag, kVariable);
+  if (text.find("$(") != std::string::npos ||
+      (!has_flag(deployment) && takes_variable_from_elsewhere(deployment))) {
+    return std::nullopt;
+  }
+  Namespaces names;
+  for (std::size_t begin = 0; begin < text.size();) {
+    const std::size_t end = std::min(text.find_first_of(", \t", begin), text.size());
+    if (end > begin) {
+      names.insert(text.substr(begin, end - begin));
+    }
+    begin = end + 1;
+  }
+  return names;
+}
+
+bool may_watch(const Object& deployment, std::string_view where) {
+  const auto names = watched_namespaces(deployment);
+  return where.empty() || !names || names->empty() || names->contains(std::string(where));
+}
+
+std::string namespaces_text(const Namespaces& names) {
+  return (names.size() == 1 ? "namespace " : "namespaces ") + printable(joined(names, ", "));
+}
+
+Absence unwatched_clusters(const array& deployments,
+                           const Namespaces& wanted,
+                           const Request& request) {
+  return unwatched(
+      deployments, wanted, {}, "nothing there is created, repaired or reported", request);
+}
+
+Absence unwatched_accesses(const array& deployments,
+                           const Object& cluster,
+                           const Request& request) {
+  Namespaces allowed;
+  for (const auto& name :
+       array_at(cluster, schema::kOpenBaoCluster.spec.management.access.namespaces)) {
+    if (name.is_string()) {
+      allowed.emplace(name.get_string().subview());
+    }
+  }
+  return unwatched(deployments,
+                   std::move(allowed),
+                   text_at(cluster, {"metadata", "namespace"}),
+                   "OpenBaoAccesses there are neither granted nor taken away",
+                   request);
+}
+
+Namespaces namespaces_of(const array& objects) {
+  Namespaces names;
+  for (const auto& item : objects) {
+    if (item.is_object()) {
+      names.insert(kube::key_of(item.get_object()).namespace_);
+    }
+  }
+  return names;
+}
+
+}  // namespace baokeeper::plugin
