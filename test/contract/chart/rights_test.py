@@ -64,9 +64,8 @@ class Installed(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         cls.server = cls.enterClassContext(ApiServer())
-        for words in (["apply", "--server-side", "-k", str(ROOT / "config/crd")], ["wait", "crd", "--all", "--for=condition=Established"]):
-            code, said = cls.server.kubectl(*words)
-            assert code == 0, said
+        cls.shell("kubectl apply --server-side -k config/crd")
+        until("the CRDs to be served", lambda: cls.server.kubectl("get", "openbaoclusters.openbao.org")[0] == 0, 60)
         cls.notes = cls.shell(cls.commands)
         cls.server.must("POST", "/api/v1/namespaces", {"metadata": {"name": "shop"}})
         for namespace in ("vault", "shop", "default", "kube-system", OWN):
@@ -189,6 +188,9 @@ class AnotherNamespace(Installed):
         self.assertIn("No operator watches namespace shop", status)
         command = re.search(r"helm upgrade .*", status)[0]
         self.assertIn(command, self.shell("kubectl baokeeper doctor", check=False))
+        move = "kubectl baokeeper move --address http://old.invalid:8200 --name new -n shop --check --timeout 5s"
+        self.assertIn(command, self.shell(move, check=False))
+        self.assertEqual(self.server.must("GET", "/api/v1/namespaces/shop/pods")["items"], [], "the move has begun")
 
         self.shell(command.replace("CHART", "helm/baokeeper"))
         values = json.loads(self.shell(f"command helm get values baokeeper -n {OWN} -o json 2> /dev/null"))

@@ -2,6 +2,7 @@
 
 from dev.stage import installation
 from dev.stage.cases.story import Story, main
+from dev.stage.cases.whole_life import WholeLifeStory
 from dev.stage.clients import api
 from dev.stage.waiting import stays, until
 
@@ -49,6 +50,16 @@ class OneNamespace(Story):
         other.wait_running()
         vault.wait_running()
         self.assertEqual(vault.identities(), before)
+
+
+class WholeLife(WholeLifeStory):
+    def test_a_role_in_its_namespace_is_enough(self):
+        self.addCleanup(installation.install)
+        installation.install(watchNamespace=self.namespace)
+        vault = self.begin(serviceAccount={"tokenReview": True})
+        self.live(vault)
+        binding = f"/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/{installation.NAMESPACE}-baokeeper-token-review"
+        self.assertIn(self.namespace, [one["namespace"] for one in api.must("GET", binding)["subjects"]])
 
 
 if __name__ == "__main__":
