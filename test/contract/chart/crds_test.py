@@ -14,7 +14,7 @@ from dev import ROOT
 from dev.releasing.manifests import kustomized_files
 
 CHART = ROOT / "helm/baokeeper-crds"
-NAMES = sorted(path.name for path in (ROOT / "config/schema").glob("*.yaml"))
+NAMES = sorted(path.name for path in (ROOT / "config/schema").glob("openbao*.yaml"))
 LARGEST_SECRET = 1024 * 1024
 
 
