@@ -68,13 +68,15 @@ class CertificateAuthority {
     X509_gmtime_adj(X509_getm_notBefore(made.get()), -3600);
     X509_gmtime_adj(X509_getm_notAfter(made.get()), 86400);
     X509_set_pubkey(made.get(), key);
-    X509_NAME_add_entry_by_txt(X509_get_subject_name(made.get()),
+    const std::unique_ptr<X509_NAME, void (*)(X509_NAME*)> subject(X509_NAME_new(), X509_NAME_free);
+    X509_NAME_add_entry_by_txt(subject.get(),
                                "CN",
                                MBSTRING_ASC,
                                reinterpret_cast<const unsigned char*>(name.c_str()),
                                -1,
                                -1,
                                0);
+    X509_set_subject_name(made.get(), subject.get());
     X509* signer = issuer ? issuer->certificate_.get() : made.get();
     X509_set_issuer_name(made.get(), X509_get_subject_name(signer));
     extend(made.get(), signer, NID_basic_constraints, "critical," + constraints);
