@@ -59,7 +59,10 @@ std::string phase_table(bool of_replacement) {
                          row.job ? api::to_string(*row.job) : std::string_view("none"),
                          row.deadline / std::chrono::minutes(1),
                          shown(row.on_failure),
-                         row.phase > api::BlueGreenPhase::Rejoining ? "no" : shown(row.reversible));
+                         row.phase > api::BlueGreenPhase::Rejoining ? "no"
+                         : row.phase == api::BlueGreenPhase::Rejoining
+                             ? "the temporary server, but not the deleted PVC"
+                             : shown(row.reversible));
   }
   return table;
 }
