@@ -17,7 +17,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
     backup_load services self_init growth pause deletion upgrade_snapshot
     blue_green blue_green_rollback blue_green_switch blue_green_trouble blue_green_by_hand own_certificates samples waiting_tools
     read_replicas network quota mirror move_in sick_pods own_login external_secrets
-    one_secret rehearsal standby configuration hung_leader stateful_sets volumes)
+    one_secret rehearsal standby configuration hung_leader stateful_sets volumes leave)
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone lease_flood create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
@@ -36,7 +36,7 @@ endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
   e2e_switch_vault PROPERTIES TIMEOUT 3600)
-set_tests_properties(e2e_chaos e2e_from_bucket e2e_operator_killed PROPERTIES TIMEOUT 1800)
+set_tests_properties(e2e_chaos e2e_from_bucket e2e_leave e2e_operator_killed PROPERTIES TIMEOUT 1800)
 foreach(story ${on_workers})
   set_tests_properties(e2e_${story} PROPERTIES TIMEOUT 2400 COST 400)
   baokeeper_label(needs=programs e2e_${story})
@@ -85,7 +85,7 @@ list(REMOVE_ITEM sampled create chaos release_files)
 list(TRANSFORM sampled PREPEND e2e_)
 baokeeper_label(sampled ${sampled})
 # COST is in seconds. Long stories start first, and each day's sample gets its share of them.
-set_tests_properties(e2e_one_secret e2e_quota e2e_installations e2e_operator_killed e2e_openshift e2e_registry PROPERTIES COST 800)
+set_tests_properties(e2e_one_secret e2e_quota e2e_installations e2e_operator_killed e2e_openshift e2e_registry e2e_leave PROPERTIES COST 800)
 set_tests_properties(e2e_sick_pods e2e_upgrade e2e_samples e2e_restore e2e_blue_green e2e_deletion e2e_seals e2e_mirror e2e_move_in
   e2e_upgrade_disturbed e2e_upgrade_stops e2e_hung_leader e2e_rehearsal e2e_flux e2e_argocd e2e_take_over e2e_imported PROPERTIES COST 400)
 

@@ -13,10 +13,10 @@ KEYS = 50
 class Writer:
     """Writes from __enter__ to __exit__. REQUIRES: kv/ is mounted."""
 
-    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS, mounted=False):
+    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS, mounted=False, keys=KEYS):
         if not mounted:  # which takes a leader
             cluster.enable_store()
-        self._period = period
+        self._period, self._keys = period, keys
         self._endpoint, self._token = cluster.service(suffix), cluster.token()
         self.succeeded, self.failed = [], []
         self._acknowledged = {}  # key -> number of the last write that succeeded
@@ -30,7 +30,7 @@ class Writer:
         while not self._stopping:
             began = time.monotonic()
             count += 1
-            body, key = {"value": str(count)}, f"{self._prefix}-{count % KEYS}"
+            body, key = {"value": str(count)}, f"{self._prefix}-{count % self._keys}"
             status, _answer = self._endpoint.call(
                 "PUT", f"kv/{key}", body, self._token, PATIENCE_SECONDS
             )
@@ -68,7 +68,7 @@ class Writer:
     def found(self):
         """What is there now: the number of the last write to each key, None where there is none."""
         leader = self._cluster.leader_endpoint()
-        values = [self._cluster.read(leader, f"{self._prefix}-{key}") for key in range(KEYS)]
+        values = [self._cluster.read(leader, f"{self._prefix}-{key}") for key in range(self._keys)]
         return [int(value) if value is not None else None for value in values]
 
     def lost(self):
