@@ -258,6 +258,13 @@ take-over:
   level: beta
   tests: [e2e/migration/take_over_test.py, live/taken_over_test.py]
   never: The Go operator's program; tests load objects that its release 0.1.0 made. Its later releases
+leave:
+  title: Leaving for OpenBao's Helm chart
+  page: leave.md
+  level: beta
+  needsWorkers: true
+  tests: [e2e/migration/leave_test.py]
+  never: A cloud KMS, OpenBao's official image, and a chart other than 0.29.2
 
 move-with-outage:
   title: '`kubectl baokeeper move` from Vault, or from file storage'
