@@ -112,7 +112,7 @@ class Contents(Check):
                 self.assertNotIn("NOASSERTION", {one["licenseDeclared"] for one in listed.values()})
 
     def test_syft_reads_the_bill_of_materials(self):
-        read = json.loads(self.passes("syft", f"sbom:{FILES / 'sbom.spdx.json'}", "--output", "json"))["artifacts"]
+        read = json.loads(self.passes("syft", "convert", FILES / "sbom.spdx.json", "--output", "json"))["artifacts"]
         self.assertEqual({licence["value"] for one in read if one["name"] == "libssl-dev" for licence in one["licenses"]}, {"Apache-2.0"})
 
     def test_the_notices_are_in_image_release_and_plugin(self):
