@@ -1,5 +1,6 @@
 """Images, as far as pods here need them: programs of this machine under the names of images."""
 
+import os
 import shutil
 
 from dev.stage import CLUSTER_CACHE
@@ -13,6 +14,8 @@ OURS = "docker.io/baokeeper/baokeeper"
 # Programs that are not static find their libraries where they do on this machine.
 LIBRARIES = ["--ro-bind", "/usr/lib", "/usr/lib", "--symlink", "usr/lib", "/lib"]
 LIBRARIES += ["--ro-bind-try", "/usr/lib64", "/usr/lib64", "--symlink", "usr/lib64", "/lib64"]
+for prefix in filter(None, os.environ.get("CMAKE_PREFIX_PATH", "").split(":")):  # where dev/build found others
+    LIBRARIES += ["--ro-bind-try", f"{prefix}/lib", f"{prefix}/lib"]
 # OpenBao's image has a shell, some tools, and a script that starts what it is given.
 TOOLS = ("cat", "cp", "mkdir", "pidof", "rm", "sed", "sleep")
 START, START_PATH = DATA / "start", "/usr/local/bin/docker-entrypoint.sh"

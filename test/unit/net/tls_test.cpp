@@ -108,6 +108,10 @@ TEST_F(TlsTest, RefusesAnotherName) {
     origin.server_name = name;
     const auto response = get(origin);
     ASSERT_TRUE(response.is(ErrorKind::Unreachable)) << name;
+    if (OPENSSL_VERSION_MAJOR >= 4 && origin.server_name == "*") {  // refused before any handshake
+      EXPECT_EQ(response.error().reason, "TlsFailed");
+      continue;
+    }
     EXPECT_EQ(response.error().reason, "CertificateRefused") << name;
     EXPECT_NE(response.error().message.find("mismatch (the certificate is for "), std::string::npos)
         << response.error().message;
