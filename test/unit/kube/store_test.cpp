@@ -42,7 +42,8 @@ class StoreTest : public testing::Test {
 TEST_F(StoreTest, KeepsWhatAnObjectIs) {
   Object object = config_map("c-config", 7);
   object["metadata"].as_object()["annotations"] = {{"openbao.org/rendered-hash", "abc"}};
-  object["metadata"].as_object()["ownerReferences"] = {{{"uid", "owner"}, {"controller", true}}};
+  object["metadata"].as_object()["ownerReferences"] =
+      json::array{Object{{"uid", "owner"}, {"controller", true}}};
   EXPECT_TRUE(store.upsert(kConfigMaps, object));
   const Cached* cached = find("c-config");
   ASSERT_NE(cached, nullptr);
@@ -327,8 +328,8 @@ TEST_F(StoreTest, AThousandClustersFitIntoFifteenMebibytes) {
       make_at(object, {"metadata", "labels"})["openbao.org/cluster"] = cluster;
       make_at(object, {"metadata", "annotations"})["openbao.org/rendered-hash"] =
           "0123456789abcdef";
-      object["metadata"].as_object()["ownerReferences"] = {
-          {{"uid", "c1d3a1ee-9f5b-44a9-8bb6-23f7f1b7b9d1"}, {"controller", true}}};
+      object["metadata"].as_object()["ownerReferences"] = json::array{
+          Object{{"uid", "c1d3a1ee-9f5b-44a9-8bb6-23f7f1b7b9d1"}, {"controller", true}}};
       store.write_through(kConfigMaps, object, 42);
     }
   }
