@@ -15,7 +15,7 @@ OURS = "docker.io/baokeeper/baokeeper"
 LIBRARIES = ["--ro-bind", "/usr/lib", "/usr/lib", "--symlink", "usr/lib", "/lib"]
 LIBRARIES += ["--ro-bind-try", "/usr/lib64", "/usr/lib64", "--symlink", "usr/lib64", "/lib64"]
 for prefix in filter(None, os.environ.get("CMAKE_PREFIX_PATH", "").split(":")):  # where dev/build found others
-    LIBRARIES += ["--ro-bind-try", f"{prefix}/lib", f"{prefix}/lib"]
+    LIBRARIES += ["--ro-bind-try", prefix, prefix]
 # OpenBao's image has a shell, some tools, and a script that starts what it is given.
 TOOLS = ("cat", "cp", "mkdir", "pidof", "rm", "sed", "sleep")
 START, START_PATH = DATA / "start", "/usr/local/bin/docker-entrypoint.sh"
