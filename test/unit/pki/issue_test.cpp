@@ -58,8 +58,8 @@ TEST_F(IssueTest, OpensslAcceptsTheChainStrictly) {
 
 TEST_F(IssueTest, CaIsWhatTheSpecSays) {
   const KeyPair authority = ca();
-  const std::string text =
-      openssl("x509 -noout -text -in " + file("ca.crt", authority.certificate_pem));
+  const std::string text = openssl("x509 -noout -text -nameopt oneline -in " +
+                                   file("ca.crt", authority.certificate_pem));
   EXPECT_TRUE(has(text, "Subject: O = OpenBao Operator, CN = c OpenBao Root CA")) << text;
   EXPECT_TRUE(has(text, "ecdsa-with-SHA256"));
   EXPECT_TRUE(has(text, "NIST CURVE: P-256"));
@@ -79,7 +79,7 @@ TEST_F(IssueTest, ServerCertificateIsWhatTheSpecSays) {
   const KeyPair authority = ca();
   const KeyPair leaf = server(authority);
   const std::string text =
-      openssl("x509 -noout -text -in " + file("tls.crt", leaf.certificate_pem));
+      openssl("x509 -noout -text -nameopt oneline -in " + file("tls.crt", leaf.certificate_pem));
   EXPECT_TRUE(has(text, "Subject: O = OpenBao Operator, CN = c.openbao.svc")) << text;
   EXPECT_TRUE(
       has(text, "X509v3 Key Usage: critical\n                Digital Signature, Key Encipherment"));
