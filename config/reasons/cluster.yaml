@@ -129,6 +129,10 @@ reasons:
     under: [SecurityRisk=True, ProductionReady=False]
     means: The root token is in a Secret. This is checked hourly, and when an annotation of the cluster changes.
     do: Once another login works, revoke it and delete the Secret.
+  AuditLogHasSecrets:
+    under: [SecurityRisk=True]
+    means: An audit device has `options.log_raw`, so it writes secrets and tokens in plain text, also those of the operator's logins.
+    do: Remove that option, and change the secrets that the log has.
   OperatorAudienceShared:
     under: [SecurityRisk=True]
     means: >-

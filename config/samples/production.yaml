@@ -13,7 +13,7 @@ metadata:
   namespace: vault
 spec:
   version: "2.7.2"
-  profile: Hardened         # refuses what production should not have
+  profile: Hardened         # refuses a root token, fewer than three servers, and no TLS
   replicas: 3               # one may fail; with five, two
   deletionPolicy: Retain    # deleting this object keeps volumes and seal key
 

@@ -24,6 +24,7 @@
 /* ApprovalRefused */ {.under = " Event "},
 /* AsSpecified */ {.under = " Ready=True "},
 /* AuditDevicesDiffer */ {.under = " Degraded=True Event OpenBaoRestore "},
+/* AuditLogHasSecrets */ {.under = " SecurityRisk=True "},
 /* AuditVolumeMissing */ {.under = " Degraded=True Event ", .blocks_ready = true},
 /* AuthorityRenewed */ {.under = " Event "},
 /* AutopilotConfigJWTPrerequisitesMissing */ {.under = " Degraded=True "},

@@ -1,6 +1,7 @@
 #include "make_condition.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/seal.hpp"
 
 #include <fmt/format.h>
@@ -55,6 +56,14 @@ Condition production_ready(const api::Cluster& cluster, const Facts& facts) {
                         "Profile Development is not for production; profile Hardened is.");
 }
 
+/// Whether the device has option log_raw, in one of the words that Go takes for true.
+bool logs_secrets(const kube::Object& device) {
+  const auto& raw = kube::at(object_at(device, schema::kAuditDevice.options), {"log_raw"});
+  const std::string word =
+      raw.is_string() ? std::string(raw.get_string()) : kube::canonical_text(raw);
+  return word == "1" || word.starts_with('t') || word.starts_with('T');
+}
+
 /// Outside of profile Development it is there only while it has something to say.
 std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts& facts) {
   constexpr auto kType = condition::kSecurityRisk;
@@ -66,6 +75,14 @@ std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts&
          fmt::format("The root token is in Secret {}, and whoever reads it may do everything. "
                      "Revoke it once another login works.",
                      api::root_token_name(cluster))});
+  }
+  for (const auto& device : array_at(cluster.spec, schema::kSpec.audit)) {
+    if (device.is_object() && logs_secrets(device.get_object())) {
+      risks.push_back({"AuditLogHasSecrets",
+                       fmt::format("Audit device {} writes secrets and tokens in plain text. "
+                                   "Remove options.log_raw from it in spec.audit.",
+                                   text_at(device.get_object(), schema::kAuditDevice.path))});
+    }
   }
   risks.insert(risks.end(), facts.login_risks.begin(), facts.login_risks.end());
   const ConditionStatus status = risks.empty() ? ConditionStatus::Unknown : ConditionStatus::True;

@@ -24,6 +24,7 @@
 "ApprovalRefused",
 "AsSpecified",
 "AuditDevicesDiffer",
+"AuditLogHasSecrets",
 "AuditVolumeMissing",
 "AuthorityRenewed",
 "AutopilotConfigJWTPrerequisitesMissing",

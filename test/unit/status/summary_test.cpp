@@ -235,6 +235,21 @@ TEST(Summary, AWarningIsTrueOnlyWhileSomebodyHasSomethingToDo) {
             api::ConditionStatus::True);
 }
 
+TEST(Summary, AnAuditLogInPlainTextIsASecurityRisk) {
+  const auto risk_with = [](const kube::json::value& raw) {
+    auto audited = cluster();
+    audited.spec["audit"] = kube::json::array{kube::Object{
+        {"path", "raw"}, {"type", "file"}, {"options", kube::Object{{"log_raw", raw}}}}};
+    return condition(summarize(audited, running(), kNow), "SecurityRisk");
+  };
+  for (const char* raw : {"true", "1", R"("T")", R"("true")"}) {
+    EXPECT_EQ(risk_with(kube::json::parse(raw)).reason, "AuditLogHasSecrets") << raw;
+  }
+  for (const char* raw : {"false", "null", R"("")", R"("0")"}) {
+    EXPECT_EQ(risk_with(kube::json::parse(raw)).status, api::ConditionStatus::False) << raw;
+  }
+}
+
 TEST(Summary, WhatWasNotAskedIsNotUnsaid) {
   const auto before = kube::canonical_text(summarize(cluster(), running(), kNow));
   Facts facts = running();
