@@ -112,7 +112,9 @@ Absence unwatched(const array& deployments,
   Namespaces all = watched_namespaces(*chosen).value_or(Namespaces());
   all.insert(missing.begin(), missing.end());
   const std::string add = missing.size() == 1 ? "add it to " : "add them to ";
-  return {"No operator watches " + namespaces_text(missing) + ", so " + std::string(effect) + ".",
+  return {"No operator watches " + namespaces_text(missing) + ", so " + std::string(effect) +
+              ". The operator may create pods where it watches, so let Pod Security keep those "
+              "from the nodes (label pod-security.kubernetes.io/enforce).",
           harmless(add +
                    (installations == 1 ? "the operator's namespaces"
                                        : "the namespaces of one operator, such as this one") +

@@ -59,6 +59,7 @@ std::string said(const Answer& deployments,
 
 TEST(PluginWatched, EveryCommandNamesTheNamespaceAndKeepsTheOthers) {
   const auto told = AllOf(HasSubstr("No operator watches namespace team"),
+                          HasSubstr("pod-security.kubernetes.io/enforce"),
                           HasSubstr("helm upgrade keeper CHART -n ops --reuse-values --set-string "
                                     "'watchNamespaces={a,team,team-b}'"));
   const Answer ours = listed({installed("a,team-b")});
