@@ -136,26 +136,23 @@ StepResult send_request(Tools& tools, json::object order) {
     reply = co_await server->get(path);
   }
   json::object answer;
+  answer["address"] = server->endpoint().cluster;
   answer["status"] = reply.status;
   answer["body"] = std::move(reply.body);
   answer["error"] = reply.error;
   co_return answer;
 }
 
-StepResult unseal_server(Tools& tools, json::object order) {
-  const std::vector<Server> servers = servers_of(tools, order);
-  if (servers.empty()) {
-    co_return make_error(ErrorKind::Invalid, "The order names no server.");
-  }
-  Result<Reply> status = co_await ask_briefly(tools, servers.front(), "sys/seal-status");
+StepResult unseal_with(Tools& tools, Server server, std::vector<std::string> keys) {
+  Result<Reply> status = co_await ask_briefly(tools, server, "sys/seal-status");
   const bool takes_keys = flag_at(status->body, {"sealed"}) &&
                           flag_at(status->body, {"initialized"}) &&
                           text_at(status->body, {"type"}) == "shamir";
   if (takes_keys) {
-    status = co_await give_keys(servers.front(), texts_in(array_at(order, {"keys"})));
+    status = co_await give_keys(server, std::move(keys));
   }
   CO_RETURN_IF_ERROR(status);
-  const std::string& address = servers.front().endpoint().cluster;
+  const std::string& address = server.endpoint().cluster;
   json::object answer;
   answer["opened"] = takes_keys && !flag_at(status->body, {"sealed"}, true);
   answer["sealed"] = flag_at(status->body, {"sealed"});
@@ -165,6 +162,14 @@ StepResult unseal_server(Tools& tools, json::object order) {
     answer["waiting"] = flag_at(status->body, {"sealed"}) ? address + " is still sealed." : "";
   }
   co_return answer;
+}
+
+StepResult unseal_server(Tools& tools, json::object order) {
+  const std::vector<Server> servers = servers_of(tools, order);
+  if (servers.empty()) {
+    co_return make_error(ErrorKind::Invalid, "The order names no server.");
+  }
+  co_return co_await unseal_with(tools, servers.front(), texts_in(array_at(order, {"keys"})));
 }
 
 }  // namespace baokeeper::mover

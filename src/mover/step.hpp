@@ -47,11 +47,13 @@ struct Finding {
 json::array to_json(const std::vector<Finding>& findings);
 
 /// Sends `method`, `path` and `body` to the first address, or to the one that leads where `leader`
-/// is true. Answers with `status`, `body` and `error`.
+/// is true. Answers with its `address`, and `status`, `body` and `error`.
 StepResult send_request(Tools& tools, json::object order);
 
-/// Gives `keys` to the first address, if it is sealed and takes keys. The answer's `waiting` says
-/// why it is not unsealed yet, or is "".
+/// Gives it `keys`, if it is sealed and takes keys. The answer's `waiting` says why it is not
+/// unsealed yet, or is "".
+StepResult unseal_with(Tools& tools, Server server, std::vector<std::string> keys);
+/// The same for the first address and the order's `keys`.
 StepResult unseal_server(Tools& tools, json::object order);
 
 }  // namespace baokeeper::mover

@@ -2,6 +2,7 @@
 #include "inventory/steps.hpp"
 
 #include "join/join_steps.hpp"
+#include "outage/outage.hpp"
 #include "step.hpp"
 #include "vault/vault_steps.hpp"
 #include "vault_checks/check_vault.hpp"
@@ -23,6 +24,8 @@ constexpr NamedStep kNamedSteps[] = {
     {"digest-keys", digest_keys},
     {"verify-keys", verify_keys},
     {"serve", serve_snapshots},
+    {kDriveStep, drive_outage},
+    {"outage", describe_outage},
 
     // From OpenBao
     {"check-join", check_join},
@@ -39,9 +42,6 @@ constexpr NamedStep kNamedSteps[] = {
     {"rehearsal-snapshot", snapshot_for_rehearsal},
     {"keep", keep_note},
     {"quotas", read_quotas},
-    {"freeze", freeze_vault},
-    {"await-stop", await_stop},
-    {"call-off", call_off},
     {"thaw", thaw_server},
 };
 

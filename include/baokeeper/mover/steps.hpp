@@ -26,6 +26,13 @@ struct Tools {
 /// An error's message is a sentence for the person.
 using StepResult = async::Task<Result<json::object>>;
 
+/// The step that goes on without the plugin, in a process of its own.
+inline constexpr std::string_view kDriveStep = "drive";
+
+enum class Detached { Caller, Driver };
+/// Makes that process, unless one runs already. REQUIRES: there is no reactor yet.
+Detached detach_outage(const std::string& directory);
+
 /// Invalid: there is no step of this name.
 StepResult run_step(Tools& tools, std::string name, json::object order);
 

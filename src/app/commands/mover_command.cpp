@@ -32,7 +32,10 @@ int run_mover(const MoverFlags& flags) {
   Result<boost::json::object> answer =
       make_error(ErrorKind::Cancelled,
                  order.is_object() ? "The step was stopped." : "The order did not arrive whole.");
-  if (order.is_object()) {
+  if (order.is_object() && flags.step == mover::kDriveStep &&
+      mover::detach_outage(flags.directory) == mover::Detached::Caller) {
+    answer = boost::json::object();
+  } else if (order.is_object()) {
     JobProcess process;
     mover::Tools tools{process.context(), process.clock(), process.bao(), flags.directory};
     auto step = mover::run_step(tools, flags.step, std::move(order.get_object()));

@@ -16,11 +16,10 @@ constexpr int kUnlimited = 100'000;
 
 /// The most specific quota counts, so these paths stay open: for the move, for probes, and for a
 /// person who takes the freeze back by hand.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 7> kOpenPaths{{
+constexpr std::array<std::pair<std::string_view, std::string_view>, 6> kOpenPaths{{
     {"quotas", "sys/quotas/*"},
     {"snapshot", "sys/storage/raft/snapshot"},
     {"leader", "sys/leader"},
-    {"seal", "sys/seal"},
     {"seal-status", "sys/seal-status"},
     {"unseal", "sys/unseal"},
     {"health", "sys/health"},

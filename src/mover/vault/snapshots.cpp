@@ -1,11 +1,13 @@
 #include "snapshots.hpp"
 
+#include "freeze.hpp"
 #include "reseal.hpp"
 #include "vault_steps.hpp"
 
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/sha256.hpp"
+#include "baokeeper/kube/object.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -147,7 +149,7 @@ Result<Done> write_note(const Tools& tools, std::string_view name, const json::o
   return write_whole(work_path(tools, name), json::serialize(note));
 }
 
-async::Task<Result<Done>> take_snapshot(Tools& tools, Server leader, json::object order) {
+async::Task<Result<std::int64_t>> take_snapshot(Tools& tools, Server leader, json::object order) {
   std::error_code ignored;
   files::remove(work_path(tools, kTakenNote), ignored);
   std::ofstream file(work_path(tools, kTakenFile), std::ios::binary);
@@ -166,7 +168,10 @@ async::Task<Result<Done>> take_snapshot(Tools& tools, Server leader, json::objec
   note["meta"] = survey->meta;
   note["keptSize"] = survey->kept_size;
   note["added"] = base64_encode(*added);
-  co_return write_note(tools, kTakenNote, note);
+  const auto noted = write_note(tools, kTakenNote, note);
+  CO_RETURN_IF_ERROR(noted);
+  const json::value meta = kube::parse_or_null(survey->meta);
+  co_return meta.is_object() ? number_at(meta.get_object(), {"Index"}) : 0;
 }
 
 Result<json::object> offer_snapshot(Tools& tools, std::string_view key, const json::object& order) {
@@ -203,6 +208,30 @@ Result<json::object> offer_snapshot(Tools& tools, std::string_view key, const js
       write_whole(object_path(tools, snapshot::manifest_key(key)), snapshot::to_text(manifest));
   RETURN_IF_ERROR(written);
   return json::object{{"key", key}, {"size", manifest.size}};
+}
+
+Result<Done> offer_final_snapshot(Tools& tools, const json::object& order) {
+  json::object guard;
+  for (const char* member : {"addresses", "ca", "serverName", "run"}) {
+    guard[member] = json_members::at(order, {member});
+  }
+  const auto offered = offer_snapshot(tools, kFinalSnapshot, order);
+  RETURN_IF_ERROR(offered);
+  return write_note(tools, kGuardFile, guard);
+}
+
+bool is_on_offer(const Tools& tools, std::string_view key) {
+  std::error_code ignored;
+  return files::exists(object_path(tools, snapshot::manifest_key(key)), ignored);
+}
+
+bool was_fetched(const Tools& tools) { return !read_note(tools, kFetchedFile).empty(); }
+
+Result<Done> forget_snapshots(const Tools& tools) {
+  withdraw_snapshot(tools, kRehearsalSnapshot);
+  withdraw_snapshot(tools, kFinalSnapshot);
+  const auto unguarded = write_note(tools, kGuardFile, {});
+  return unguarded ? write_note(tools, kFetchedFile, {}) : unguarded;
 }
 
 void withdraw_snapshot(const Tools& tools, std::string_view key) {
@@ -242,8 +271,13 @@ StepResult verify_keys(Tools& tools, json::object order) {
 StepResult snapshot_for_rehearsal(Tools& tools, json::object order) {
   const auto leader = co_await leader_among(servers_of(tools, order));
   CO_RETURN_IF_ERROR(leader);
+  const auto begun = tools.clock.now();
   const auto taken = co_await take_snapshot(tools, *leader, order);
   CO_RETURN_IF_ERROR(taken);
+  if (order.contains("quotas")) {
+    const auto calm = co_await check_calm(tools, *leader, tools.clock.now() - begun);
+    CO_RETURN_IF_ERROR(calm);
+  }
   co_return offer_snapshot(tools, kRehearsalSnapshot, order);
 }
 

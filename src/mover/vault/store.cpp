@@ -1,14 +1,17 @@
 // The mover pod as a read-only store, so that a move from Vault needs no bucket and the restore
 // stays the ordinary one. It answers HEAD and GET of its objects as S3 does, over TLS, to whoever
 // names its random access key. It withdraws the final snapshot for good when Vault answers again.
+// In the pod that has Vault's volume, it also gives a snapshot of that, as a server would.
 #include "snapshots.hpp"
 #include "vault_steps.hpp"
 
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/base/text.hpp"
+#include "baokeeper/kube/config.hpp"
 #include "baokeeper/net/http_server.hpp"
 #include "baokeeper/pki/issue.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
+#include "baokeeper/snapshot/raft_store.hpp"
 
 #include <openssl/crypto.h>
 #include <openssl/rand.h>
@@ -41,6 +44,50 @@ class FileSource final : public net::BodySource {
   std::ifstream file_;
 };
 
+/// An error ends the archive before its checksums, so that nobody takes it for whole.
+class VolumeSource final : public net::BodySource {
+ public:
+  explicit VolumeSource(snapshot::ReadAt read) : snapshot_(std::move(read)) {}
+
+  async::Task<std::string> next_chunk() override {
+    auto piece = snapshot_.next();
+    co_return piece ? std::move(*piece) : std::string();
+  }
+
+ private:
+  snapshot::StoreSnapshot snapshot_;
+};
+
+std::string read_file_at(const std::shared_ptr<std::ifstream>& file,
+                         std::uint64_t offset,
+                         std::size_t size) {
+  std::string bytes(size, '\0');
+  file->clear();
+  file->seekg(static_cast<std::streamoff>(offset));
+  bytes.resize(static_cast<std::size_t>(file->read(bytes.data(), std::ssize(bytes)).gcount()));
+  return bytes;
+}
+
+net::HttpReply answer_from_volume(std::string_view target) {
+  const std::string path = kube::process_environment()("RAFT_STORE");
+  const auto file = std::make_shared<std::ifstream>(path, std::ios::binary);
+  const snapshot::ReadAt read = std::bind_front(read_file_at, file);
+  const auto index = file->is_open()
+                         ? snapshot::applied_index(read)
+                         : make_error(ErrorKind::NotFound, "it is missing, or may not be read");
+  net::HttpReply reply;
+  if (!index) {
+    reply.status = 500;
+    reply.body = json::serialize(
+        json::object{{"errors", json::array{"vault.db is of no use: " + index.error().message}}});
+  } else if (target == "/v1/sys/storage/raft/snapshot") {
+    reply.source = std::make_unique<VolumeSource>(read);
+  } else {
+    reply.body = json::serialize(json::object{{"raft_applied_index", *index}});
+  }
+  return reply;
+}
+
 net::HttpReply store_error(int status, std::string_view code) {
   net::HttpReply reply;
   reply.status = status;
@@ -48,9 +95,10 @@ net::HttpReply store_error(int status, std::string_view code) {
   return reply;
 }
 
-bool names_access_key(const net::HttpRequest& request, const std::string& access_key) {
-  const std::string wanted = "AWS4-HMAC-SHA256 Credential=" + access_key + "/";
-  const std::string_view given = request.headers.get("Authorization");
+bool header_begins(const net::HttpRequest& request,
+                   std::string_view header,
+                   const std::string& wanted) {
+  const std::string_view given = request.headers.get(header);
   return given.size() >= wanted.size() &&
          CRYPTO_memcmp(given.data(), wanted.data(), wanted.size()) == 0;
 }
@@ -64,14 +112,18 @@ bool is_offered_key(std::string_view key) {
 async::Task<net::HttpReply> answer_store(const Tools* tools,
                                          std::string access_key,
                                          net::HttpRequest request) {
-  if (!names_access_key(request, access_key) ||
+  if (request.method == "GET" && header_begins(request, "X-Vault-Token", access_key)) {
+    co_return answer_from_volume(request.target);
+  }
+  if (!header_begins(request, "Authorization", "AWS4-HMAC-SHA256 Credential=" + access_key + "/") ||
       (request.method != "GET" && request.method != "HEAD")) {
     co_return store_error(403, "AccessDenied");
   }
   const std::string key =
       request.target.starts_with(kBucketPath) ? request.target.substr(kBucketPath.size()) : "";
   std::ifstream file;
-  if (is_offered_key(key)) {
+  const bool fetches = key == kFinalSnapshot && request.method == "GET";
+  if (is_offered_key(key) && (!fetches || write_note(*tools, kFetchedFile, {{"fetched", true}}))) {
     file.open(object_path(*tools, key), std::ios::binary | std::ios::ate);
   }
   if (!file.is_open()) {
@@ -91,7 +143,7 @@ async::Task<void> guard_final_snapshot(Tools& tools) {
     const json::object guard = read_note(tools, kGuardFile);
     for (const Server& server : servers_of(tools, guard)) {
       const auto answer = co_await ask_briefly(tools, server, "sys/seal-status");
-      // A new freeze has removed the note.
+      // A new attempt has removed the note.
       if (answer.body.contains("sealed") && read_note(tools, kGuardFile) == guard) {
         withdraw_snapshot(tools, kFinalSnapshot);
       }
@@ -138,13 +190,7 @@ StepResult serve_snapshots(Tools& tools, json::object /*order*/) {
 }
 
 StepResult describe_store(Tools& tools, json::object /*order*/) {
-  json::object note = read_note(tools, kStoreNote);
-  if (!note.empty()) {
-    std::error_code ignored;
-    note["final"] = std::filesystem::exists(
-        object_path(tools, snapshot::manifest_key(kFinalSnapshot)), ignored);
-  }
-  co_return note;
+  co_return read_note(tools, kStoreNote);
 }
 
 }  // namespace baokeeper::mover

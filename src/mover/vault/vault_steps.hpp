@@ -9,8 +9,7 @@ namespace baokeeper::mover {
 
 /// The pod's own process: serves the snapshots until it is stopped (store.cpp).
 StepResult serve_snapshots(Tools& tools, json::object order);
-/// Answers with `endpoint`, `ca` and `accessKey` of that store, and with `final`: whether the last
-/// snapshot of a stopped Vault is on offer. Empty while the store starts.
+/// Answers with `endpoint`, `port`, `ca` and `accessKey` of that store. Empty while it starts.
 StepResult describe_store(Tools& tools, json::object order);
 
 /// Keeps its order for a later run of the plugin. An empty order is answered with the kept one.
@@ -20,21 +19,13 @@ StepResult keep_note(Tools& tools, json::object order);
 StepResult digest_keys(Tools& tools, json::object order);
 /// Whether `keys` open the data of servers with Raft and Shamir keys. It seals nothing.
 StepResult verify_keys(Tools& tools, json::object order);
-/// Puts a snapshot into the store, and answers with its `key` and `size`.
+/// Puts a snapshot into the store, and answers with its `key` and `size`. With `quotas` it
+/// fails where leases end so often that a freeze would find no time for one.
 StepResult snapshot_for_rehearsal(Tools& tools, json::object order);
 
 /// Answers with `quotas`: the rate limits that a freeze will change, by their names.
 StepResult read_quotas(Tools& tools, json::object order);
-/// Turns clients away, and takes a snapshot that has every write. With `seal` it then seals the
-/// leader. After a failure clients are let in again, with `quotas` as they were.
-StepResult freeze_vault(Tools& tools, json::object order);
-/// Waits until no server has answered for `quietSeconds`, with a new snapshot after every write,
-/// and puts the last one into the store. After `seconds` it lets clients in again, and fails.
-StepResult await_stop(Tools& tools, json::object order);
-/// Ends a freeze or a wait that still runs, and withdraws the final snapshot. Those two steps know
-/// their run by `run` in their orders.
-StepResult call_off(Tools& tools, json::object order);
-/// Takes a freeze back, at Vault or in the restored data. `waiting` says why it could not yet.
+/// Writes those rate limits into the restored data. `waiting` says why it could not yet.
 StepResult thaw_server(Tools& tools, json::object order);
 
 }  // namespace baokeeper::mover

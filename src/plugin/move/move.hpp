@@ -6,6 +6,7 @@
 #include "../world.hpp"
 
 #include "baokeeper/base/sensitive.hpp"
+#include "baokeeper/kube/resource.hpp"
 
 #include <string>
 #include <vector>
@@ -53,7 +54,7 @@ struct Move {
   std::string mover_pod{};  // "" until it runs
   std::string mover_namespace{};
   bool only_back = false;    // running it again cannot help
-  bool keeps_mover = false;  // after a failure, because a restore may be reading from it
+  bool keeps_mover = false;  // after a failure, because it has the inventory
 };
 
 // What is moved (source.cpp)
@@ -82,12 +83,16 @@ std::string command_again(const Move& move, std::string_view more = {});
 // Kubernetes (objects.cpp)
 
 Error stopped(std::string words);
+/// Runs it again for a while where kubectl fails without a refusal, as when the API server
+/// restarts or a connection breaks. So the call has to be one that may have its effect twice.
+Answer run_patiently(Move& move, const Call& call);
 /// kubectl in that namespace. `what` is what it is to do, such as "stop the old servers".
 Result<std::string> kubectl_in(Move& move,
                                const std::string& namespace_,
                                std::vector<std::string> words,
                                std::string_view what,
                                std::string input = {});
+Object named_object(const kube::Resource& resource, std::string name, std::string namespace_);
 /// An empty object where there is none.
 Result<Object> read_object(Move& move,
                            const std::string& namespace_,
@@ -128,21 +133,23 @@ struct StepPlace {
 
 /// Why a pod does not run, in Kubernetes' words; "" where it does not say.
 std::string pod_trouble(const Object& pod);
+/// Pure.
+Object mover_pod_of(const Move& move, const std::string& name);
+/// Of a NetworkPolicy, for such pods. Pure.
+Object mover_selector(const Move& move);
+/// Makes such a pod, also in place of one that has ended, and waits until it runs.
+Result<Done> start_pod(Move& move, const Object& pod);
 Result<Done> start_mover(Move& move);
+/// Unless it is carrying an outage through.
 void stop_mover(Move& move);
 /// An order with the old servers' addresses, CA, name and token.
 Object order_for_old(const Move& move);
-/// Runs `baokeeper mover STEP` there.
+/// Runs `baokeeper mover STEP` there. Unknown: it gave no answer, and may have had its effect.
 Result<Object> run_step(Move& move, const std::string& step, const Object& order);
 Result<Object> run_step_at(Move& move,
                            const StepPlace& place,
                            const std::string& step,
                            const Object& order);
-/// The same in two halves, for a step that runs beside other calls.
-StepPlace mover_place(const Move& move);
-Call step_call(const StepPlace& place, const std::string& step, const Object& order);
-/// Unknown: the step gave no answer, and may have had its effect.
-Result<Object> step_answer(const Move& move, const StepPlace& place, const Answer& answer);
 
 // The old servers (old_servers.cpp)
 

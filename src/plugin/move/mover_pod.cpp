@@ -1,6 +1,6 @@
 // The pod from which the move reaches the old servers. It runs the operator's image beside them,
-// has no token of Kubernetes, and gets tokens and keys only on the standard input of each step.
-// It outlives an interrupted run, because a restore may be reading a snapshot from it.
+// has no token of Kubernetes mounted, and gets tokens and keys only on the standard input of each
+// step. It outlives an interrupted run, because it may be carrying an outage through.
 #include "../view.hpp"
 #include "move.hpp"
 
@@ -16,21 +16,25 @@ constexpr int kMoverUser = 1000;
 
 constexpr std::string_view kMoverPod = R"({
   "apiVersion": "v1", "kind": "Pod",
-  "metadata": {"labels": {"app.kubernetes.io/name": "baokeeper-mover"}},
+  "metadata": {"annotations": {"karpenter.sh/do-not-disrupt": "true",
+                               "cluster-autoscaler.kubernetes.io/safe-to-evict": "false"}},
   "spec": {
     "restartPolicy": "Never", "activeDeadlineSeconds": 86400, "terminationGracePeriodSeconds": 1,
     "automountServiceAccountToken": false, "enableServiceLinks": false,
     "nodeSelector": {"kubernetes.io/os": "linux"},
     "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
-    "volumes": [{"name": "work", "emptyDir": {}}],
+    "volumes": [{"name": "work", "emptyDir": {}},
+                {"name": "kubernetes",
+                 "projected": {"sources": [{"configMap": {"name": "kube-root-ca.crt"}}]}}],
     "containers": [{
       "name": "mover", "command": ["/baokeeper", "mover", "serve"],
       "env": [{"name": "POD_IP", "valueFrom": {"fieldRef": {"fieldPath": "status.podIP"}}}],
-      "resources": {"requests": {"cpu": "100m", "memory": "128Mi"},
+      "resources": {"requests": {"cpu": "100m", "memory": "128Mi", "ephemeral-storage": "4Gi"},
                     "limits": {"cpu": "2", "memory": "1Gi"}},
       "securityContext": {"allowPrivilegeEscalation": false, "readOnlyRootFilesystem": true,
                           "capabilities": {"drop": ["ALL"]}},
-      "volumeMounts": [{"name": "work", "mountPath": "/work"}]
+      "volumeMounts": [{"name": "work", "mountPath": "/work"},
+                       {"name": "kubernetes", "mountPath": "/kubernetes", "readOnly": true}]
     }]
   }})";
 
@@ -62,40 +66,27 @@ Result<std::string> operator_image(Move& move) {
       " If it runs, name its image with --image.");
 }
 
-Object mover_pod_of(const Move& move, const std::string& name, bool fixed_user) {
-  Object pod = kube::parse_or_null(kMoverPod).as_object();
-  kube::make_at(pod, {"metadata"})["name"] = name;
-  kube::make_at(pod, {"metadata", "labels"})["app.kubernetes.io/instance"] = record_name(move);
-  Object& spec = kube::make_at(pod, {"spec"});
-  spec["containers"].as_array().front().as_object()["image"] = move.image;
-  if (fixed_user) {
-    kube::make_at(spec, {"securityContext"})["runAsUser"] = kMoverUser;
-  }
-  // It may run where the servers may.
-  const Object& wanted = kube::object_at(move.manifest, {"spec"});
-  spec["imagePullSecrets"] = array_at(wanted, schema::kSpec.imagePullSecrets);
-  spec["tolerations"] = array_at(wanted, schema::kSpec.scheduling.tolerations);
-  return pod;
-}
-
-Result<Done> create_mover(Move& move, const std::string& name) {
-  const auto create = [&](bool fixed_user) {
+Result<Done> create_mover(Move& move, Object pod) {
+  const auto create = [&] {
     return kubectl_in(move,
                       move.mover_namespace,
                       {"create", "--filename=-"},
-                      "create pod " + name,
-                      json::serialize(mover_pod_of(move, name, fixed_user)));
+                      "create pod " + kube::key_of(pod).name,
+                      json::serialize(pod));
   };
-  auto made = create(true);
+  auto made = create();
   if (!made && chart::has_text(made.error().message, "security context constraint")) {
-    made = create(false);  // OpenShift chooses the user
+    kube::make_at(pod, {"spec", "securityContext"}).erase("runAsUser");  // OpenShift chooses it
+    made = create();
   }
-  RETURN_IF_ERROR(made);
-  return Done{};
+  // The first of two attempts may have had its effect.
+  return made || chart::has_text(made.error().message, "already exists") ? Result<Done>(Done{})
+                                                                         : made.error();
 }
 
-/// Makes the pod, also in place of one that has ended. "" once it runs.
-Result<std::string> tend_mover(Move& move, const std::string& name, bool& created) {
+/// "" once it runs.
+Result<std::string> tend_mover(Move& move, const Object& wanted, bool& created) {
+  const std::string name = kube::key_of(wanted).name;
   const auto pod = read_object(move, move.mover_namespace, "pod", name);
   RETURN_IF_ERROR(pod);
   const auto phase = kube::text_at(*pod, {"status", "phase"});
@@ -106,15 +97,16 @@ Result<std::string> tend_mover(Move& move, const std::string& name, bool& create
   }
   Result<Done> done = Done{};
   if (pod->empty()) {
-    done = create_mover(move, name);
+    done = create_mover(move, wanted);
     created = done.ok();
   } else if (kube::label_of(*pod, "app.kubernetes.io/name") != "baokeeper-mover") {
     return stopped("The move needs the name of pod " + name + ", which is somebody else's.");
-  } else if (ended) {
+  } else if (ended || (!created && wanted.at("spec").at("volumes").as_array().size() >
+                                       kube::array_at(*pod, {"spec", "volumes"}).size())) {
+    // That of an earlier release of the plugin cannot carry an outage through.
     done = remove_objects(move, move.mover_namespace, {"pod/" + name});
   }
   RETURN_IF_ERROR(done);
-  move.mover_pod = name;
   if (phase == "Running" && !kube::is_deleting(*pod)) {
     return std::string();
   }
@@ -132,6 +124,31 @@ std::string pod_trouble(const Object& pod) {
   return why;
 }
 
+Object mover_selector(const Move& move) {
+  return {{"matchLabels",
+           Object{{"app.kubernetes.io/name", "baokeeper-mover"},
+                  {"app.kubernetes.io/instance", record_name(move)}}}};
+}
+
+Object mover_pod_of(const Move& move, const std::string& name) {
+  Object pod = kube::parse_or_null(kMoverPod).as_object();
+  kube::make_at(pod, {"metadata"})["name"] = name;
+  kube::make_at(pod, {"metadata"})["labels"] = mover_selector(move)["matchLabels"];
+  Object& spec = kube::make_at(pod, {"spec"});
+  spec["containers"].as_array().front().as_object()["image"] = move.image;
+  kube::make_at(spec, {"securityContext"})["runAsUser"] = kMoverUser;
+  // It may run where the servers may.
+  const Object& wanted = kube::object_at(move.manifest, {"spec"});
+  spec["imagePullSecrets"] = array_at(wanted, schema::kSpec.imagePullSecrets);
+  spec["tolerations"] = array_at(wanted, schema::kSpec.scheduling.tolerations);
+  return pod;
+}
+
+Result<Done> start_pod(Move& move, const Object& pod) {
+  bool created = false;
+  return await(move, [&] { return tend_mover(move, pod, created); });
+}
+
 Result<Done> start_mover(Move& move) {
   auto image = operator_image(move);
   RETURN_IF_ERROR(image);
@@ -140,13 +157,21 @@ Result<Done> start_mover(Move& move) {
   // A check must not disturb the pod of a move that runs.
   const std::string name =
       record_name(move) + (move.request.has("check") ? "-check-" + move.world.token() : "r");
-  bool created = false;
-  return await(move, [&] { return tend_mover(move, name, created); });
+  auto started = start_pod(move, mover_pod_of(move, name));
+  // One that is somebody else's must not be deleted.
+  move.mover_pod = started || started.is(ErrorKind::Timeout) ? name : "";
+  return started;
 }
 
 void stop_mover(Move& move) {
   if (move.mover_pod.empty()) {
     return;
+  }
+  if (move.begun) {
+    const auto outage = run_step(move, "outage", {});
+    if (outage ? kube::flag_at(*outage, {"running"}) : outage.is(ErrorKind::Unknown)) {
+      return;
+    }
   }
   const auto removed = remove_objects(move, move.mover_namespace, {"pod/" + move.mover_pod});
   if (!removed && !removed.is(ErrorKind::AlreadyExists)) {
@@ -162,7 +187,10 @@ Object order_for_old(const Move& move) {
           {"token", move.token.reveal()}};
 }
 
-Call step_call(const StepPlace& place, const std::string& step, const Object& order) {
+Result<Object> run_step_at(Move& move,
+                           const StepPlace& place,
+                           const std::string& step,
+                           const Object& order) {
   Call call{{"exec", place.pod, "--container=" + place.container, "--stdin"},
             json::serialize(order),
             kStepLimit};
@@ -170,10 +198,7 @@ Call step_call(const StepPlace& place, const std::string& step, const Object& or
     call.words.push_back("--namespace=" + place.namespace_);
   }
   call.words.insert(call.words.end(), {"--", place.program, "mover", step});
-  return call;
-}
-
-Result<Object> step_answer(const Move& move, const StepPlace& place, const Answer& answer) {
+  const Answer answer = run_patiently(move, call);
   const auto parsed = kube::parse_or_null(answer.out);
   if (!parsed.is_object()) {
     const std::string words =
@@ -186,20 +211,9 @@ Result<Object> step_answer(const Move& move, const StepPlace& place, const Answe
   return parsed.get_object();
 }
 
-StepPlace mover_place(const Move& move) {
-  return {move.mover_pod, move.mover_namespace, "mover", "/baokeeper"};
-}
-
-Result<Object> run_step_at(Move& move,
-                           const StepPlace& place,
-                           const std::string& step,
-                           const Object& order) {
-  const std::vector<Call> calls{step_call(place, step, order)};
-  return step_answer(move, place, move.world.kubectl.run(calls).front());
-}
-
 Result<Object> run_step(Move& move, const std::string& step, const Object& order) {
-  return run_step_at(move, mover_place(move), step, order);
+  return run_step_at(
+      move, {move.mover_pod, move.mover_namespace, "mover", "/baokeeper"}, step, order);
 }
 
 }  // namespace baokeeper::plugin::moving

@@ -4,6 +4,8 @@
 
 #include "baokeeper/base/sentences.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::plugin::moving {
 namespace {
 
@@ -12,14 +14,48 @@ constexpr std::chrono::seconds kSilentWait{5};
 /// An API server that restarts is away for less.
 constexpr std::chrono::seconds kApiServerAway{30};
 
-bool is_connection_trouble(const Answer& answer) {
-  return chart::has_text(answer.err, "Unable to connect to the server") ||
-         chart::has_text(answer.err, "The connection to the server");
+/// The ways to fail are countless, and those to refuse are few.
+bool is_refusal(const Answer& answer) {
+  constexpr int kNoKubectl = 127;
+  constexpr std::string_view kRefusals[] = {"(Forbidden)",
+                                            "(NotFound)",
+                                            "(AlreadyExists)",
+                                            "(Conflict)",
+                                            "(BadRequest)",
+                                            "(Invalid)",
+                                            " is forbidden",
+                                            " is invalid",
+                                            " not found",
+                                            "have a resource type",
+                                            "no matches for kind",
+                                            "command terminated with exit code"};
+  // A step of the mover that fails says why on its output.
+  return answer.code == kNoKubectl || answer.out.starts_with(R"({"failure":)") ||
+         std::ranges::any_of(
+             kRefusals, [&](std::string_view words) { return chart::has_text(answer.err, words); });
 }
 
 }  // namespace
 
 Error stopped(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
+
+Answer run_patiently(Move& move, const Call& call) {
+  std::optional<Time> end;
+  for (auto pause = kLookPause;; pause *= 2) {
+    Answer answer = move.world.kubectl.run(std::vector(1, call)).front();
+    end = end.value_or(move.world.now() + kApiServerAway);
+    if (answer.ok() || is_refusal(answer) || move.world.now() >= *end) {
+      return answer;
+    }
+    move.world.wait(std::min<std::chrono::milliseconds>(pause, kSilentWait));
+  }
+}
+
+Object named_object(const kube::Resource& resource, std::string name, std::string namespace_) {
+  return {{"apiVersion", resource.api_version()},
+          {"kind", resource.kind},
+          {"metadata", Object{{"name", std::move(name)}, {"namespace", std::move(namespace_)}}}};
+}
 
 Result<std::string> kubectl_in(Move& move,
                                const std::string& namespace_,
@@ -33,11 +69,11 @@ Result<std::string> kubectl_in(Move& move,
   if (!namespace_.empty()) {
     words.insert(std::ranges::find(words, "--"), "--namespace=" + namespace_);
   }
-  Answer answer = move.world.kubectl.run(std::move(words), std::move(input));
+  Answer answer = run_patiently(move, {std::move(words), std::move(input)});
   if (answer.ok()) {
     return std::move(answer.out);
   }
-  return make_error(is_connection_trouble(answer) ? ErrorKind::Unreachable : ErrorKind::Invalid,
+  return make_error(is_refusal(answer) ? ErrorKind::Invalid : ErrorKind::Unreachable,
                     as_sentence(explain(answer, what, repeated_flags(move.request))));
 }
 
@@ -90,7 +126,6 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
   const auto limit = timeout_of(move.request);
   RETURN_IF_ERROR(limit);
   const Time begun = move.world.now();
-  Time answered = begun;
   Time changed = begun;
   Time claimed = begun;
   std::string awaited;
@@ -98,17 +133,12 @@ Result<Done> await(Move& move, const std::function<Result<std::string>()>& look)
   while (true) {
     const auto seen = look();
     const Time now = move.world.now();
-    if (!seen && (!seen.is(ErrorKind::Unreachable) || now - answered > kApiServerAway)) {
-      return seen.error();
-    }
-    if (seen && seen->empty()) {
+    RETURN_IF_ERROR(seen);
+    if (seen->empty()) {
       return Done{};
     }
-    if (seen) {
-      answered = now;
-      changed = *seen == awaited ? changed : now;
-      awaited = *seen;
-    }
+    changed = *seen == awaited ? changed : now;
+    awaited = *seen;
     if (awaited != told && now - changed >= kSilentWait) {
       told = awaited;
       say(move, "[" + span(now - begun) + "] " + printable(told));

@@ -1,4 +1,5 @@
 // Whether a server with file or PebbleDB storage can be stopped, migrated, and started again.
+#include "../outage.hpp"
 #include "old_server.hpp"
 #include "scripts.hpp"
 
@@ -38,7 +39,7 @@ Finding check_plan(Move& move, const Release& release) {
               (interim->fits_beside ? "some seconds, or longer with much data"
                                     : "as long as that and the start of a pod take") +
               ". The old volume stays as it is. Clients that name pod " + move.old.stateful_set +
-              "-0 instead of a Service are not served again until they use the new cluster."};
+              "-0 instead of a Service are not served again until they use one."};
 }
 
 /// The chart updates no pod by itself, so a StatefulSet may hold an upgrade that never ran.
@@ -107,7 +108,9 @@ Findings check_files(Move& move) {
     return {{Finding::Grade::Blocks, kMigrationCheck, release.error().message}};
   }
   Findings findings{check_plan(move, *release)};
-  for (const Findings& more : {check_current(*release), check_issuers(move)}) {
+  for (const Findings& more : {check_current(*release),
+                               check_issuers(move),
+                               move.old.vault ? Findings() : check_outage_rights(move)}) {
     findings.insert(findings.end(), more.begin(), more.end());
   }
   if (move.old.shamir) {

@@ -4,6 +4,7 @@
 #include "raft_config.hpp"
 #include "scripts.hpp"
 
+#include "baokeeper/api/move_outage.hpp"
 #include "baokeeper/base/base64.hpp"
 
 #include <algorithm>
@@ -13,6 +14,7 @@ namespace {
 
 constexpr const char* kInterimLabel = "openbao.org/interim";
 constexpr const char* kNewVolume = "baokeeper-data";
+constexpr const char* kSignalVolume = "baokeeper-signal";
 
 Error unfit(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
 
@@ -72,29 +74,8 @@ Object old_pod_spec(const Release& release) {
   return spec;
 }
 
-struct DataPlace {
-  Object mount;
-  Object volume;
-};
-
-/// The innermost mount that has the storage's path. Empty where the container has none.
-DataPlace data_place(const Release& release) {
-  Object spec = old_pod_spec(release);
-  Object* server = named(spec, "containers", server_container(release));
-  DataPlace place;
-  if (server == nullptr) {
-    return place;
-  }
-  for (const Object* mount : items_of(*server, "volumeMounts")) {
-    const auto path = kube::text_at(*mount, {"mountPath"});
-    const Object* volume = named(spec, "volumes", kube::text_at(*mount, {"name"}));
-    if (volume != nullptr &&
-        as_directory(release.old.storage_path).starts_with(as_directory(path)) &&
-        path.size() > kube::text_at(place.mount, {"mountPath"}).size()) {
-      place = {*mount, *volume};
-    }
-  }
-  return place;
+std::string server_in(Object& pod_spec) {
+  return named(pod_spec, "containers", "openbao") != nullptr ? "openbao" : "vault";
 }
 
 std::pair<std::string, std::string> config_of(const Object& volume) {
@@ -170,10 +151,7 @@ void adapt_server(const Release& release,
                   const std::string& cluster_address,
                   const std::string& start_file,
                   Object& server) {
-  json::array command{"/bin/sh",
-                      "-c",
-                      R"(trap 'exit 0' TERM; until [ -e "$0" ]; do sleep 0.2; done; exec "$@")",
-                      start_file};
+  json::array command{"/bin/sh", "-c", waiting_script(""), start_file};
   for (const auto& part : kube::array_at(server, {"command"})) {
     command.push_back(part);
   }
@@ -229,6 +207,18 @@ Object stateful_set_of(const Release& release, const Interim& interim, Object sp
   return set;
 }
 
+/// The kubelet writes the file again when the annotation changes.
+Object signal_volume() {
+  Object item{{"path", "copy"}};
+  kube::make_at(item, {"fieldRef"})["fieldPath"] =
+      "metadata.annotations['" + std::string(api::outage::kCopyAnnotation) + "']";
+  Object source;
+  add_item(kube::make_at(source, {"downwardAPI"}), "items", std::move(item));
+  Object volume{{"name", kSignalVolume}};
+  add_item(kube::make_at(volume, {"projected"}), "sources", std::move(source));
+  return volume;
+}
+
 /// The old volume is read-only here, so Kubernetes does not change the owners of its files either.
 Object waiting_set(const Release& release,
                    const Interim& interim,
@@ -247,20 +237,14 @@ Object waiting_set(const Release& release,
   }
   place.mount["mountPath"] = kOldPath;
   place.mount["readOnly"] = true;
-  add_item(*named(spec, "containers", interim.container), "volumeMounts", place.mount);
-  // Most volumes can be mounted on one node only.
-  if (const auto node = kube::text_at(release.pod, {"spec", "nodeName"}); !node.empty()) {
-    Object term;
-    add_item(term,
-             "matchFields",
-             {{"key", "metadata.name"},
-              {"operator", "In"},
-              {"values", json::array(1, json::value(node))}});
-    Object required;
-    add_item(required, "nodeSelectorTerms", std::move(term));
-    kube::make_at(spec, {"affinity"})["nodeAffinity"] =
-        Object{{"requiredDuringSchedulingIgnoredDuringExecution", std::move(required)}};
-  }
+  Object& server = *named(spec, "containers", interim.container);
+  add_item(server, "volumeMounts", place.mount);
+  add_item(server,
+           "volumeMounts",
+           {{"name", kSignalVolume}, {"mountPath", kSignalPath}, {"readOnly", true}});
+  add_item(spec, "volumes", signal_volume());
+  server["command"].as_array()[2] = waiting_script(interim.migrate);
+  keep_on_node(spec, kube::text_at(release.pod, {"spec", "nodeName"}));
   return set;
 }
 
@@ -287,9 +271,42 @@ bool can_share(const Release& release) {
 
 }  // namespace
 
+DataPlace data_place(Object pod_spec, std::string_view path) {
+  Object* server = named(pod_spec, "containers", server_in(pod_spec));
+  DataPlace place;
+  if (server == nullptr) {
+    return place;
+  }
+  for (const Object* mount : items_of(*server, "volumeMounts")) {
+    const auto root = kube::text_at(*mount, {"mountPath"});
+    const Object* volume = named(pod_spec, "volumes", kube::text_at(*mount, {"name"}));
+    if (volume != nullptr && as_directory(path).starts_with(as_directory(root)) &&
+        root.size() > kube::text_at(place.mount, {"mountPath"}).size()) {
+      place = {*mount, *volume};
+    }
+  }
+  return place;
+}
+
+void keep_on_node(Object& pod_spec, std::string_view node) {
+  if (node.empty()) {
+    return;
+  }
+  Object term;
+  add_item(term,
+           "matchFields",
+           {{"key", "metadata.name"},
+            {"operator", "In"},
+            {"values", json::array(1, json::value(node))}});
+  Object required;
+  add_item(required, "nodeSelectorTerms", std::move(term));
+  kube::make_at(pod_spec, {"affinity"})["nodeAffinity"] =
+      Object{{"requiredDuringSchedulingIgnoredDuringExecution", std::move(required)}};
+}
+
 std::string server_container(const Release& release) {
   Object spec = kube::object_at(release.stateful_set, {"spec", "template", "spec"});
-  return named(spec, "containers", "openbao") != nullptr ? "openbao" : "vault";
+  return server_in(spec);
 }
 
 std::vector<std::pair<std::string, std::string>> mounted_configs(const Release& release) {
@@ -306,7 +323,7 @@ std::vector<std::pair<std::string, std::string>> mounted_configs(const Release& 
 }
 
 std::string data_claim(const Release& release) {
-  const DataPlace place = data_place(release);
+  const DataPlace place = data_place(old_pod_spec(release), release.old.storage_path);
   return std::string(kube::text_at(place.volume, {"persistentVolumeClaim", "claimName"}));
 }
 
@@ -324,9 +341,8 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
   interim.host = interim.pod + "." +
                  std::string(kube::text_at(release.stateful_set, {"spec", "serviceName"})) + "." +
                  release.old.namespace_ + ".svc";
-  const DataPlace place = data_place(release);
-  if (place.volume.empty() || place.volume.contains("emptyDir") ||
-      place.volume.contains("ephemeral")) {
+  const DataPlace place = data_place(old_pod_spec(release), release.old.storage_path);
+  if (!place.outlasts_pod()) {
     return unfit("The data in " + release.old.storage_path +
                  " is on no volume that outlasts the pod, so stopping the server would lose it. "
                  "Copy the secrets into a new cluster instead.");
@@ -355,11 +371,11 @@ Result<Interim> plan_interim(const Release& release, const Object& manifest) {
   spec.erase("topologySpreadConstraints");
   interim.labels = selected_labels(
       release, kube::object_at(release.stateful_set, {"spec", "template", "metadata", "labels"}));
+  write_scripts(release, root, cluster_address, interim);
   interim.serving = stateful_set_of(release, interim, std::move(spec));
   interim.waiting = waiting_set(release, interim, place, has_old_volume);
   interim.claim = claim_of(release, manifest);
   interim.fits_beside = can_share(release);
-  write_scripts(release, root, cluster_address, interim);
   for (Object* object : {&interim.claim, &interim.config, &interim.waiting, &interim.serving}) {
     (*object)["metadata"] = Object{{"name", interim.name},
                                    {"namespace", release.old.namespace_},

@@ -1,6 +1,6 @@
 // The interim server: the old server's pod, with a copy of its data in Raft on a new volume. Its
-// pod starts while the old server still serves, beside it and outside its Services, and waits. The
-// migration runs in that pod, and a file on the new volume then lets the server start. Pure.
+// pod starts while the old server still serves, beside it and outside its Services, and waits. An
+// annotation on that pod lets it migrate the data and start the server. Pure.
 #pragma once
 
 #include "../move.hpp"
@@ -19,6 +19,20 @@ struct Release {
   std::vector<Object> configs{};   // the ConfigMaps and Secrets that mounted_configs() names
   Object claim{};                  // the one that data_claim() names
 };
+
+struct DataPlace {
+  Object mount;
+  Object volume;
+
+  bool outlasts_pod() const {
+    return !volume.empty() && !volume.contains("emptyDir") && !volume.contains("ephemeral");
+  }
+};
+
+/// The innermost mount of the server's container that has `path`. Empty where there is none.
+DataPlace data_place(Object pod_spec, std::string_view path);
+/// Most volumes can be mounted on one node only.
+void keep_on_node(Object& pod_spec, std::string_view node);
 
 /// The kind and name of each ConfigMap and Secret that the server's container mounts.
 std::vector<std::pair<std::string, std::string>> mounted_configs(const Release& release);
@@ -42,7 +56,7 @@ struct Interim {
   bool fits_beside = true;
 
   // Scripts for /bin/sh in its container.
-  std::string migrate;
+  std::string migrate;  // ends with `start`
   std::string start;
   std::string print_stored_keys;  // of the old volume
 };

@@ -1,17 +1,18 @@
-// The migration of file and PebbleDB storage, and its way back. The record has its stage, which is
-// saved before what it names happens:
+// The migration of file and PebbleDB storage, and its way back. The mover pod does what lies
+// between the old server's end and the interim server's first client. The record has the stage:
 //
 //   Preparing  The interim server's objects may exist. The old server was not touched.
-//   Stopping   The old server may be stopped. The copy may be incomplete, and has served nobody.
+//   Stopping   The mover pod may have stopped it. The interim StatefulSet shows how far that came.
 //   Starting   The copy is complete, and clients may have written to it.
 //   Serving    move.old describes the interim server.
 //
 // Before Starting, a second run throws the copy away and begins again.
+#include "../../commands/follow.hpp"
 #include "../join/move_from.hpp"
 #include "../join/old_release.hpp"
+#include "../outage.hpp"
 #include "old_server.hpp"
 #include "scripts.hpp"
-#include "start_server.hpp"
 
 #include "baokeeper/base/url.hpp"
 
@@ -76,27 +77,19 @@ Result<Done> return_to_old(Move& move) {
   const bool was_stopped = recorded(move, "stage") != "Preparing";
   describe(
       move, recorded(move, "statefulSet"), recorded(move, "storage"), recorded(move, "address"));
+  record_of(move)["discarded"] = true;
   const auto entered = enter(move, was_stopped ? "Stopping" : "Preparing");
   RETURN_IF_ERROR(entered);
   const auto removed = remove_interim(move);
   RETURN_IF_ERROR(removed);
-  if (was_stopped) {
-    say(move, "Starting the old server again.");
-    const auto set = joining::scale(move, move.old.stateful_set, 1);
-    RETURN_IF_ERROR(set);
-    const std::string container = server_container({move.old, *set});
-    const auto runs = await_running(move, move.old.pods.front(), container);
-    RETURN_IF_ERROR(runs);
-    const auto open = open_server(move, move.old.pods.front(), container);
-    RETURN_IF_ERROR(open);
-  }
+  const auto revived = was_stopped ? revive_old_servers(move) : Done{};
+  RETURN_IF_ERROR(revived);
   move.progress.erase("files");
   return save(move);
 }
 
 /// After a failure that no client has written beyond.
 Error give_up(Move& move, const Error& failure) {
-  const bool was_stopped = recorded(move, "stage") != "Preparing";
   auto back = return_to_old(move);
   if (back) {
     back = forget(move);  // the next run imports and checks again
@@ -106,11 +99,7 @@ Error give_up(Move& move, const Error& failure) {
         failure.message + " Going back failed, too: " + back.error().message +
         " The old volume is as it was. To try that again, run: " + command_again(move, "--back"));
   }
-  return make_error(
-      failure.kind,
-      failure.message + (was_stopped ? " The migration was taken back, and the old server "
-                                       "serves again with all its data."
-                                     : " The old server was not touched."));
+  return make_error(failure.kind, failure.message + " The old server serves, with all its data.");
 }
 
 Result<Done> verify_stored_keys(Move& move, const Interim& interim) {
@@ -128,51 +117,22 @@ Result<Done> verify_stored_keys(Move& move, const Interim& interim) {
                                       : " To go on anyway, add --skip " + finding.skip + "."));
 }
 
-/// It reads the issuers last, so that none is missed.
-Result<Done> stop_old_server(Move& move, const Release& release) {
-  if (!release.pod.empty()) {
-    const auto agreed = confirm(move,
-                                "Clients are not served while the old server is stopped and its "
-                                "data is copied. Stop it now?");
-    RETURN_IF_ERROR(agreed);
-    const auto read = read_issuers(move);
-    if (read) {
-      if (const std::string why = why_namespaces_break(move, *read); !why.empty()) {
-        return stopped(why);
-      }
-      record_of(move)["issuers"] = kube::object_at(*read, {"issuers"});
-    } else if (!record_of(move).contains("issuers")) {
-      return read.error();
-    }
-  }
-  if (!record_of(move).contains("issuers")) {
-    return stopped("The old server does not run. Start it and unseal it first.");
-  }
-  const auto entered = enter(move, "Stopping");
-  RETURN_IF_ERROR(entered);
-  say(move,
-      "Stopping the old server. Clients are not served until the interim server runs. If this is "
-      "interrupted, run it again at once.");
-  const auto set = joining::scale(move, move.old.stateful_set, 0);
-  RETURN_IF_ERROR(set);
-  record_of(move)["generation"] = kube::number_at(*set, {"metadata", "generation"});
-  const std::string pod = move.old.stateful_set + "-0";
-  const auto removed = remove_objects(move, move.old.namespace_, {"pod/" + pod});
-  RETURN_IF_ERROR(removed);
-  // The chart's preStop hook sleeps, so that clients can turn to other servers. There are none.
-  // Where this fails, the hook ends the server.
-  static_cast<void>(run_script(move, pod, server_container(release), stop_script(release)));
-  return joining::await_gone(move, move.old.namespace_, "pod", {pod});
-}
-
 Result<Done> await_interim(Move& move, const Interim& interim) {
-  const auto runs = await_running(move, interim.pod, interim.container);
+  const auto runs = await(move, [&]() -> Result<std::string> {
+    const auto pod = read_object(move, move.old.namespace_, "pod", interim.pod);
+    RETURN_IF_ERROR(pod);
+    // One that cannot start beside the old pod does so as soon as that has ended.
+    const bool is_there =
+        interim.fits_beside ? kube::text_at(*pod, {"status", "phase"}) == "Running" : !pod->empty();
+    return is_there ? "" : "Pod " + interim.pod + " does not run yet. " + pod_trouble(*pod);
+  });
   RETURN_IF_ERROR(runs);
-  return verify_stored_keys(move, interim);
+  return interim.fits_beside ? verify_stored_keys(move, interim) : Done{};
 }
 
-/// Up to a complete copy in Raft.
-Result<Done> make_copy(Move& move, const Release& release, const Interim& interim) {
+/// Up to the moment at which the old server may be stopped. It reads the issuers last, so that none
+/// is missed.
+Result<Done> prepare_interim(Move& move, const Release& release, const Interim& interim) {
   const auto removed = remove_interim(move);
   RETURN_IF_ERROR(removed);
   say(move, "Preparing the interim server " + interim.pod + " and its volume.");
@@ -180,18 +140,40 @@ Result<Done> make_copy(Move& move, const Release& release, const Interim& interi
     const auto applied = apply_object(move, *object);
     RETURN_IF_ERROR(applied);
   }
-  auto done = interim.fits_beside ? await_interim(move, interim) : Done{};
-  RETURN_IF_ERROR(done);
-  done = stop_old_server(move, release);
-  RETURN_IF_ERROR(done);
-  done = interim.fits_beside ? Done{} : await_interim(move, interim);
-  RETURN_IF_ERROR(done);
-  const auto printed = run_script(move, interim.pod, interim.container, interim.migrate);
-  RETURN_IF_ERROR(printed);
-  if (printed->find("Success") == std::string::npos) {  // a signal ends it with exit code 0
-    return stopped("The migration ended early: " + last_words(*printed) + ".");
+  const auto waits = await_interim(move, interim);
+  RETURN_IF_ERROR(waits);
+  const auto agreed = confirm(move,
+                              "Clients are not served while the old server is stopped and its data "
+                              "is copied. Stop it now?");
+  RETURN_IF_ERROR(agreed);
+  const auto read = read_issuers(move);
+  RETURN_IF_ERROR(read);
+  if (const std::string why = why_namespaces_break(move, *read); !why.empty()) {
+    return stopped(why);
   }
-  return Done{};
+  record_of(move)["issuers"] = kube::object_at(*read, {"issuers"});
+  // The mover pod changes it once.
+  record_of(move)["generation"] =
+      kube::number_at(release.stateful_set, {"metadata", "generation"}) + 1;
+  return enter(move, "Stopping");
+}
+
+/// Brings the record up to what the mover pod has done.
+Result<Done> notice_outcome(Move& move, const Result<Outcome>& outcome) {
+  RETURN_IF_ERROR(outcome);
+  if (recorded(move, "stage") != "Stopping" || kube::flag_at(record_of(move), {"discarded"})) {
+    return Done{};
+  }
+  const auto set = read_object(
+      move, move.old.namespace_, "statefulset", interim_name(recorded(move, "statefulSet")));
+  RETURN_IF_ERROR(set);
+  // Only the StatefulSet that serves lacks the old volume.
+  if (!set->empty() && !kube::is_deleting(*set) &&
+      !chart::has_text(json::serialize(kube::object_at(*set, {"spec"})), kOldPath)) {
+    return enter(move, "Starting");
+  }
+  const bool is_over = kube::text_at(outcome->state, {"task"}) == "files" && outcome->is_undone();
+  return is_over ? enter(move, "Preparing") : Done{};
 }
 
 /// Without the gate, any change of the replicas shows in the generation, also one that was taken
@@ -227,67 +209,62 @@ Result<Done> refuse_stale_copy(Move& move) {
   return save(move);
 }
 
-/// Gives the address at which it serves.
-Result<std::string> start_interim(Move& move, const Interim& interim) {
-  const auto runs = await_running(move, interim.pod, interim.container);
-  RETURN_IF_ERROR(runs);
-  Object patch;
-  kube::make_at(patch, {"metadata"})["labels"] = interim.labels;
-  const auto labelled = joining::patch_object(move, move.old.namespace_, "pod", interim.pod, patch);
-  RETURN_IF_ERROR(labelled);
-  const auto started = run_script(move, interim.pod, interim.container, interim.start);
-  RETURN_IF_ERROR(started);
-  return open_server(move, interim.pod, interim.container);
+Result<Outcome> drive_to_interim(Move& move, const Interim& interim) {
+  const auto limit = timeout_of(move.request);
+  RETURN_IF_ERROR(limit);
+  const Object wish{{"name", interim.name},
+                    {"pod", interim.pod},
+                    {"container", interim.container},
+                    {"serving", interim.serving},
+                    {"labels", interim.labels},
+                    {"issuers", kube::object_at(move.progress, {"files", "issuers"})},
+                    {"served", may_have_served(move)}};
+  return drive_outage(move,
+                      {{"task", "files"}, {"interim", wish}, {"copySeconds", limit->count()}});
 }
 
-Result<Done> hand_over(Move& move, const Interim& interim, const std::string& address) {
-  for (const auto& issuer : kube::object_at(move.progress, {"files", "issuers"})) {
-    const std::string path = std::string(issuer.key()) + "identity/oidc/config";
-    const auto answer =
-        send_to(move,
-                address,
-                {{"method", "PUT"}, {"path", path}, {"body", Object{{"issuer", issuer.value()}}}});
-    RETURN_IF_ERROR(answer);
-    if (kube::number_at(*answer, {"status"}) / 100 != 2) {
-      return stopped("The interim server serves, but " + path + " could not be written again: " +
-                     std::string(kube::text_at(*answer, {"error"})) +
-                     ". Run this command again with the token of an administrator.");
-    }
-  }
-  say(move, "The interim server serves the data from Raft, behind the old Services.");
-  const auto applied = apply_object(move, interim.serving);
-  RETURN_IF_ERROR(applied);
-  describe(move, interim.name, "raft", address_at(move, interim.host));
+/// The interim server serves.
+Result<Done> hand_over(Move& move, const Interim& interim) {
+  describe(move,
+           interim.name,
+           "raft",
+           std::string(split_url(move.old.addresses.front()).scheme) + "://" + interim.host + ":" +
+               std::to_string(joining::api_port(move.old)));
   if (!move.old.vault) {
     move.manifest = joining::joining_manifest(move);
   }
   const auto entered = enter(move, "Serving");
   RETURN_IF_ERROR(entered);
   // What follows calls it by its name.
+  Object order = order_for_old(move);
+  order["path"] = "sys/health";
   return await(move, [&]() -> Result<std::string> {
-    const auto health = send_to(move, move.old.addresses.front(), {{"path", "sys/health"}});
+    const auto health = run_step(move, "request", order);
     RETURN_IF_ERROR(health);
     return kube::number_at(*health, {"status"}) == 0 ? interim.host + " does not answer yet." : "";
   });
 }
 
 Result<Done> migrate(Move& move, const Release& release, const Interim& interim) {
-  auto done = make_copy(move, release, interim);
-  if (done) {
-    const auto ran = has_run_again(move);
-    done = !ran   ? ran.error()
-           : *ran ? stopped("Something started the old server again during the migration.")
-                  : enter(move, "Starting");
+  if (!may_have_served(move)) {
+    remember_old_server(move);
+    auto prepared = enter(move, "Preparing");
+    prepared = prepared ? prepare_interim(move, release, interim) : prepared;
+    if (!prepared) {
+      return give_up(move, prepared.error());
+    }
+  } else {
+    // The pod that an earlier release of the plugin has made does not start its server by itself.
+    static_cast<void>(run_script(move, interim.pod, interim.container, interim.start));
   }
-  if (!done) {
-    return give_up(move, done.error());
+  const auto outcome = drive_to_interim(move, interim);
+  const auto noticed = notice_outcome(move, outcome);
+  RETURN_IF_ERROR(noticed);
+  if (outcome->stage == api::outage::kSwitched) {
+    return hand_over(move, interim);
   }
-  const auto address = start_interim(move, interim);
-  if (!address && is_surely_closed(move, release, interim)) {
-    return give_up(move, address.error());
-  }
-  RETURN_IF_ERROR(address);
-  return hand_over(move, interim, *address);
+  const Error failure = stopped(outcome->why);
+  return may_have_served(move) ? failure : give_up(move, failure);
 }
 
 }  // namespace
@@ -295,6 +272,12 @@ Result<Done> migrate(Move& move, const Release& release, const Interim& interim)
 
 Result<Done> migrate_files(Move& move) {
   using namespace files;
+  if (is_migrated(move) && !recorded(move, "stage").empty()) {  // an earlier run has come so far
+    const auto noticed = files::notice_outcome(move, await_outage(move, false));
+    RETURN_IF_ERROR(noticed);
+    const auto returned = may_have_served(move) ? Done{} : return_to_old(move);
+    RETURN_IF_ERROR(returned);
+  }
   if (may_have_served(move)) {
     const auto fresh = refuse_stale_copy(move);
     RETURN_IF_ERROR(fresh);
@@ -309,16 +292,6 @@ Result<Done> migrate_files(Move& move) {
   }
   const auto interim = plan_interim(*release, move.manifest);
   RETURN_IF_ERROR(interim);
-  if (may_have_served(move)) {
-    const auto address = start_interim(move, *interim);
-    RETURN_IF_ERROR(address);
-    return hand_over(move, *interim, *address);
-  }
-  if (recorded(move, "stage").empty()) {
-    remember_old_server(move);
-    const auto entered = enter(move, "Preparing");
-    RETURN_IF_ERROR(entered);
-  }
   return migrate(move, *release, *interim);
 }
 
@@ -327,6 +300,8 @@ Result<Done> undo_files(Move& move) {
   if (recorded(move, "stage").empty()) {
     return Done{};
   }
+  const auto noticed = files::notice_outcome(move, await_outage(move, true));
+  RETURN_IF_ERROR(noticed);
   if (may_have_served(move)) {
     const auto agreed =
         confirm(move,

@@ -43,14 +43,17 @@ void write_scripts(const Release& release,
                    Interim& interim) {
   const std::string raft = root + kRaftDirectory;
   const std::string below = as_directory(release.old.storage_path).substr(root.size());
+  interim.start = ": > " + word(root + kStartFile);
+  // A signal ends the migration with exit code 0, so its last word counts.
   interim.migrate =
       copy_script(root) + "mkdir " + word(raft) + "\n" +
       migrate_script(release,
                      root + below,
                      "storage_destination \"raft\" {\n" + raft_settings(raft, interim.pod) +
                          "}\ncluster_addr = \"" + cluster_address + "\"\n",
-                     raft + ".hcl");
-  interim.start = ": > " + word(root + kStartFile);
+                     raft + ".hcl") +
+      " > " + word(raft + ".out") + "\nsuccess=\nwhile read -r line; do case $line in *Success*) " +
+      "success=1;; esac; done < " + word(raft + ".out") + "\n[ -n \"$success\" ]\n" + interim.start;
   if (release.old.storage == "file") {
     interim.print_stored_keys = stored_keys_script(kOldPath + ("/" + below));
     return;
@@ -65,6 +68,14 @@ void write_scripts(const Release& release,
                          json::serialize(json::string(trial + "files")) + "\n}\n",
                      trial + "migrate.hcl") +
       " -start=core/hsm >&2\n" + stored_keys_script(trial + "files");
+}
+
+std::string waiting_script(const std::string& migrate) {
+  const std::string on_signal = "if [ -s " + std::string(kSignalPath) +
+                                "/copy ]; then /bin/sh -ec " + word(migrate) +
+                                " || exit; else sleep 0.1; fi";
+  return R"(trap 'exit 0' TERM; until [ -e "$0" ]; do )" +
+         (migrate.empty() ? "sleep 0.2" : on_signal) + R"(; done; exec "$@")";
 }
 
 std::string server_program(const Release& release) { return release.old.vault ? "vault" : "bao"; }

@@ -1,4 +1,4 @@
-// The checks of a move from Vault: at its beginning, and again before the rehearsal and the freeze.
+// The checks of a move from Vault: at its beginning, and again before the rehearsal and the switch.
 #include "../../kubectl/api_group.hpp"
 #include "from_vault.hpp"
 
@@ -15,6 +15,7 @@ Result<Object> ask_vault_checks(Move& move) {
   Object order = order_for_old(move);
   order["manifest"] = move.manifest;
   order["skip"] = json::value_from(chart::split_at(move.request.flag("skip"), ','));
+  order["freezes"] = move.release.empty();
   order["fileStorage"] = move.old.storage != "raft";
   return run_step(move, "check-vault", order);
 }
@@ -84,7 +85,9 @@ Findings check_vault(Move& move) {
   Findings found = answer
                        ? findings_in(*answer)
                        : Findings{{Finding::Grade::Blocks, "VaultAnswers", answer.error().message}};
-  std::ranges::move(check_names_free(move), std::back_inserter(found));
+  for (const auto check : {check_names_free, check_volumes, check_outage_rights}) {
+    std::ranges::move(check(move), std::back_inserter(found));
+  }
   return found;
 }
 
@@ -106,9 +109,12 @@ Result<Done> check_again(VaultRun& run) {
     return stopped("Mend the lines with STOP. Vault serves as before.");
   }
   provide_audit_files(run);
-  const auto quotas = run_step(run.move, "quotas", order_for_old(run.move));
-  RETURN_IF_ERROR(quotas);
-  vault_progress(run.move)["quotas"] = kube::object_at(*quotas, {"quotas"});
+  vault_progress(run.move).erase("quotas");
+  if (run.move.release.empty()) {
+    const auto quotas = run_step(run.move, "quotas", order_for_old(run.move));
+    RETURN_IF_ERROR(quotas);
+    vault_progress(run.move)["quotas"] = kube::object_at(*quotas, {"quotas"});
+  }
   vault_progress(run.move)["leftOutMounts"] = kube::array_at(run.facts, {"leftOutMounts"});
   return Done{};
 }

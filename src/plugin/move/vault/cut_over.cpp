@@ -1,10 +1,13 @@
-// Stopping Vault, and starting it again. The mover pod watches it stop; for a release the plugin
-// stops the pods, and at an address a person does.
+// The order by which the mover pod switches from Vault, and the pod from which it reads the
+// leader's volume.
+#include "../../at_work.hpp"
 #include "../../commands/follow.hpp"
+#include "../files/interim.hpp"
+#include "../files/scripts.hpp"
 #include "../join/old_release.hpp"
 #include "from_vault.hpp"
 
-#include "baokeeper/base/sentences.hpp"
+#include "baokeeper/kube/resource.hpp"
 
 #include <algorithm>
 
@@ -13,178 +16,163 @@ namespace {
 
 /// For a person to stop the servers, while clients are turned away.
 constexpr std::chrono::seconds kStopPatience{300};
-/// A machine that hangs for a moment is not off.
-constexpr int kQuietSeconds = 3;
-constexpr std::chrono::seconds kKillLimit{5};
+/// For the restore's Job to start. The rehearsal had to start one, too.
+constexpr std::chrono::seconds kLeastToFetch{30};
+constexpr std::chrono::seconds kLeastToRestore{60};
+/// While the reader has the volume, Vault can start only on its node.
+constexpr std::chrono::seconds kReaderLife{600};
+/// That of Vault's image, which gives up root by itself.
+constexpr std::int64_t kVaultUser = 100;
 
-/// The leader is sealed, so the chart's preStop has no client to wait for.
-Call delete_pods_call(const Move& move, const std::vector<std::string>& pods) {
-  Call call{{"delete",
-             "pods",
-             "--grace-period=1",
-             "--ignore-not-found",
-             "--wait=false",
-             "--namespace=" + move.old.namespace_}};
-  call.words.insert(call.words.end(), pods.begin(), pods.end());
-  return call;
-}
+std::string reader_name(const Move& move) { return record_name(move) + "-reader"; }
 
-Result<std::string> look_at_old_pods(Move& move) {
-  std::vector<std::string> words{"get", "pods", "--ignore-not-found", "--output=json"};
-  words.insert(words.end(), move.old.pods.begin(), move.old.pods.end());
-  const auto text = kubectl_in(move, move.old.namespace_, std::move(words), "read Vault's pods");
-  RETURN_IF_ERROR(text);
-  const json::value tree = kube::parse_or_null(*text);
-  const chart::Node found{&tree, {}, {}};
-  // A pod on a node that is cut off does not answer either, and may still reach the databases.
-  for (const chart::Node& pod :
-       found["items"].is_list() ? found["items"].items() : std::vector{found}) {
-    for (const chart::Node& status : pod["status.containerStatuses"].items()) {
-      if (status["state.running"].value != nullptr) {
-        return "Pod " + pod["metadata.name"].text() + " of Vault still runs.";
-      }
-    }
-  }
-  return std::string();
-}
-
-/// All at once, so that the watch has begun before a standby can be elected.
-Result<Done> stop_release(Move& move, const Object& order, const Object& stateful_set) {
-  const std::string in_namespace = "--namespace=" + move.old.namespace_;
-  std::vector<Call> calls{step_call(mover_place(move), "await-stop", order),
-                          delete_pods_call(move, move.old.pods)};
-  // The kubelet may wait for the chart's preStop all the same. Where this fails, that ends Vault.
-  for (const std::string& pod : move.old.pods) {
-    calls.push_back({{"exec",
-                      pod,
-                      "--container=vault",
-                      in_namespace,
-                      "--",
-                      "/bin/sh",
-                      "-c",
-                      "sleep 0.3; kill -TERM $(pidof vault)"},
-                     {},
-                     kKillLimit});
-  }
-  calls.push_back({{"patch",
-                    "statefulset",
-                    move.old.stateful_set,
-                    "--type=merge",
-                    "--patch=" + json::serialize(joining::scaling_patch(stateful_set, 0)),
-                    in_namespace}});
-  const auto answers = move.world.kubectl.run(calls);
-  if (!answers.back().ok()) {
-    return stopped(
-        as_sentence(explain(answers.back(), "scale Vault to 0", repeated_flags(move.request))));
-  }
-  const auto stop = step_answer(move, mover_place(move), answers.front());
-  RETURN_IF_ERROR(stop);
-  return await(move, [&move] { return look_at_old_pods(move); });
-}
-
-Result<Done> have_person_stop(Move& move, Object order) {
-  say(move,
-      "Stop every Vault server now, the standbys first, and keep them from starting again. If one "
-      "still answers after " +
-          span(std::chrono::seconds(kube::number_at(order, {"seconds"}))) +
-          ", its clients are let in again.");
-  order["quietSeconds"] = kQuietSeconds;
-  const auto stop = run_step(move, "await-stop", order);
-  RETURN_IF_ERROR(stop);
-  return confirm(move,
-                 "No Vault server answers. A server that is only cut off would go on revoking "
-                 "leases and rotating passwords beside the new cluster. Are they all off?");
-}
-
-/// A pod that is being deleted still answers, and would take the keys in vain.
-Result<std::string> look_at_ending_pod(Move& move, std::size_t place) {
-  if (place >= move.old.pods.size()) {
-    return std::string();
-  }
-  const auto pod = read_object(move, move.old.namespace_, "pod", move.old.pods[place]);
-  RETURN_IF_ERROR(pod);
-  return pod->empty() || kube::is_deleting(*pod)
-             ? "Pod " + move.old.pods[place] + " has not been made again yet."
-             : "";
-}
-
-/// A server with auto-unseal that was sealed by a request unseals itself only when it starts.
-Result<Done> restart_if_sealed(Move& move, std::size_t place) {
+/// Of the server that leads.
+Result<std::size_t> find_leader(Move& move) {
   Object order = order_for_old(move);
-  order["addresses"] = json::array{move.old.addresses[place]};
-  const auto answer = run_step(move, "unseal", order);
+  order["leader"] = true;
+  order["path"] = "sys/health";
+  const auto answer = run_step(move, "request", order);
   RETURN_IF_ERROR(answer);
-  if (kube::flag_at(*answer, {"sealed"}) && place < move.old.pods.size()) {
-    const std::vector<Call> calls{delete_pods_call(move, {move.old.pods[place]})};
-    move.world.kubectl.run(calls);
-  }
-  return Done{};
+  const auto found = std::ranges::find(move.old.addresses, kube::text_at(*answer, {"address"}));
+  return static_cast<std::size_t>(found - move.old.addresses.begin()) % move.old.pods.size();
+}
+
+Result<Object> reader_for(Move& move, std::size_t place, std::chrono::seconds rehearsal) {
+  const auto pod = read_object(move, move.old.namespace_, "pod", move.old.pods.at(place));
+  RETURN_IF_ERROR(pod);
+  const std::string claim(kube::text_at(
+      files::data_place(kube::object_at(*pod, {"spec"}), move.old.storage_path).volume,
+      {"persistentVolumeClaim", "claimName"}));
+  const auto found = claim.empty()
+                         ? Object()
+                         : read_object(move, move.old.namespace_, "persistentvolumeclaim", claim);
+  RETURN_IF_ERROR(found);
+  return reader_pod(move, *pod, *found, kReaderLife + rehearsal);
+}
+
+/// The order's `reader`.
+Result<Object> start_reader(VaultRun& run) {
+  Move& move = run.move;
+  const auto removed = remove_reader(move);
+  RETURN_IF_ERROR(removed);
+  const auto gone = joining::await_gone(move, move.old.namespace_, "pod", {reader_name(move)});
+  RETURN_IF_ERROR(gone);
+  const auto place = find_leader(move);
+  RETURN_IF_ERROR(place);
+  const auto pod = reader_for(move, *place, run.rehearsal);
+  RETURN_IF_ERROR(pod);
+  const auto started = start_pod(move, *pod);
+  RETURN_IF_ERROR(started);
+  auto store = find_store(move, reader_name(move));
+  RETURN_IF_ERROR(store);
+  (*store)["token"] = kube::text_at(*store, {"accessKey"});
+  (*store)["pod"] = reader_name(move);
+  (*store)["place"] = *place;
+  return store;
 }
 
 }  // namespace
 
-Result<Done> stop_vault(VaultRun& run) {
+Result<Object> reader_pod(const Move& move,
+                          const Object& server,
+                          const Object& claim,
+                          std::chrono::seconds life) {
+  const Object& spec = kube::object_at(server, {"spec"});
+  auto place = files::data_place(spec, move.old.storage_path);
+  const auto& modes = kube::array_at(claim, {"spec", "accessModes"});
+  const char* obstacle = !place.outlasts_pod()
+                             ? "is on no volume that outlasts the pod, so there is no way back"
+                         : place.mount.contains("subPathExpr") ? "is mounted with subPathExpr"
+                         : std::ranges::count(modes, json::value("ReadWriteOncePod")) > 0
+                             ? "is on a volume that no second pod may mount"
+                             : nullptr;
+  if (obstacle != nullptr) {
+    return stopped("The move reads Vault's data from the leader's volume, and " +
+                   move.old.storage_path + " of pod " + kube::key_of(server).name + " " + obstacle +
+                   ". Move with --address instead.");
+  }
+  const std::string root = files::as_directory(kube::text_at(place.mount, {"mountPath"}));
+  const std::string below = move.progress.contains("files")
+                                ? files::as_directory(files::kRaftDirectory)
+                                : files::as_directory(move.old.storage_path).substr(root.size());
+  Object pod = mover_pod_of(move, reader_name(move));
+  Object& own = kube::make_at(pod, {"spec"});
+  Object& container = own["containers"].as_array().front().as_object();
+  kube::make_at(container, {"resources", "requests"}).erase("ephemeral-storage");
+  place.mount["name"] = place.volume["name"] = "vault";
+  place.mount["mountPath"] = "/vault";
+  place.mount["readOnly"] = true;
+  container["volumeMounts"].as_array().emplace_back(std::move(place.mount));
+  container["env"].as_array().push_back(
+      Object{{"name", "RAFT_STORE"}, {"value", "/vault/" + below + "vault.db"}});
+  own["volumes"].as_array().emplace_back(std::move(place.volume));
+  own["activeDeadlineSeconds"] = life.count();
+  own["tolerations"] = kube::array_at(spec, {"tolerations"});
+  files::keep_on_node(own, kube::text_at(spec, {"nodeName"}));
+  // Only its owner may read the file. Without an fsGroup, Kubernetes changes nothing on the volume.
+  const json::value tree = server;
+  const Object& vault = chart::server_container({&tree, {}, {}}).value->as_object();
+  Object& context = kube::make_at(own, {"securityContext"});
+  const auto user =
+      kube::number_at(vault,
+                      {"securityContext", "runAsUser"},
+                      kube::number_at(spec, {"securityContext", "runAsUser"}, kVaultUser));
+  context["runAsUser"] = user;
+  context["runAsNonRoot"] = user != 0;
+  if (const auto& group = kube::at(spec, {"securityContext", "fsGroup"}); !group.is_null()) {
+    context["runAsGroup"] = group;
+  }
+  // With other labels, the container runtime would label the volume anew and lock Vault out.
+  if (const auto& labels = kube::at(spec, {"securityContext", "seLinuxOptions"});
+      !labels.is_null()) {
+    context["seLinuxOptions"] = labels;
+  }
+  return pod;
+}
+
+Findings check_volumes(Move& move) {
+  if (move.release.empty() || move.old.storage != "raft") {
+    return {};
+  }
+  const auto pod = reader_for(move, 0, {});
+  return {pod ? Finding{Finding::Grade::Passed,
+                        "VolumeReadable",
+                        "Vault's data is read from the leader's volume after it has stopped, so "
+                        "it moves however busy it is."}
+              : Finding{Finding::Grade::Blocks, "VolumeReadable", pod.error().message}};
+}
+
+Result<Done> remove_reader(Move& move) {
+  return remove_objects(move, move.old.namespace_, {"pod/" + reader_name(move)});
+}
+
+Result<Object> switch_order(VaultRun& run) {
   Move& move = run.move;
   const auto limit = timeout_of(move.request);
   RETURN_IF_ERROR(limit);
+  const Absence absent = operator_absence(
+      move.world.kubectl.run(with_operator_calls({})), {move.namespace_}, move.request);
+  if (!absent.empty()) {
+    return stopped(absent.text() + " Vault serves as before.");
+  }
   Object order = snapshot_order(run);
-  order["run"] = move.world.token();
-  order["seal"] = !move.release.empty();
-  order["seconds"] = std::min(*limit, kStopPatience).count();
-  const auto set =
-      move.release.empty()
-          ? Object()
-          : read_object(move, move.old.namespace_, "statefulset", move.old.stateful_set);
-  RETURN_IF_ERROR(set);
-  const auto frozen = run_step(move, "freeze", order);
-  RETURN_IF_ERROR(frozen);
-  vault_progress(move)["frozenAt"] =
-      kube::number_at(*frozen, {"at"}) / 1000;  // by the cluster's clock
-  say(move,
-      "Vault is frozen, and the snapshot has every write. If this is interrupted, run it again at "
-      "once.");
-  return move.release.empty() ? have_person_stop(move, order) : stop_release(move, order, *set);
-}
-
-Result<Done> revive_vault(Move& move) {
-  if (!kube::flag_at(vault_progress(move), {kFrozen})) {
-    return Done{};
+  order["task"] = "vault";
+  order["cluster"] = named_object(kube::kOpenBaoClusters, move.name, move.namespace_);
+  order["services"] = kube::array_at(move.progress, {"addresses", "services"});
+  order["fetchSeconds"] = std::max(kLeastToFetch, run.rehearsal).count();
+  order["restoreSeconds"] = (kLeastToRestore + 3 * run.rehearsal).count();
+  if (move.release.empty()) {
+    order["stopSeconds"] = std::min(*limit / 2, kStopPatience).count();
+    order["sure"] = move.request.has("yes");
+    return order;
   }
-  const auto called_off = run_step(move, "call-off", {});
-  RETURN_IF_ERROR(called_off);
-  say(move,
-      move.release.empty()
-          ? "Start the Vault servers that are stopped. Their clients are let in once they run."
-          : "The freeze is taken back, and servers that were stopped are started.");
-  const auto scaled =
-      move.release.empty()
-          ? Object()
-          : joining::scale(move, move.old.stateful_set, static_cast<int>(move.old.pods.size()));
-  RETURN_IF_ERROR(scaled);
-  for (std::size_t place = 0; place < move.old.addresses.size(); ++place) {
-    const auto stays = await(move, [&move, place] { return look_at_ending_pod(move, place); });
-    RETURN_IF_ERROR(stays);
-    const auto restarted = move.old.shamir ? Done{} : restart_if_sealed(move, place);
-    RETURN_IF_ERROR(restarted);
-    const auto unsealed = unseal(move, move.old.addresses[place]);
-    RETURN_IF_ERROR(unsealed);
+  auto reader = start_reader(run);
+  if (!reader) {
+    static_cast<void>(remove_reader(move));  // it also ends by itself
+    return reader.error();
   }
-  Object order = order_for_old(move);
-  order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
-  const auto thawed = await(move, [&]() -> Result<std::string> {
-    const auto answer = run_step(move, "thaw", order);
-    if (answer.is(ErrorKind::Invalid)) {
-      return stopped(
-          "Vault runs, but still turns its clients away, because it refuses this token. "
-          "Run this again with a token of an administrator from before the move, or one "
-          "from vault operator generate-root. " +
-          answer.error().message);
-    }
-    RETURN_IF_ERROR(answer);
-    return std::string(kube::text_at(*answer, {"waiting"}));
-  });
-  RETURN_IF_ERROR(thawed);
-  return mark(move, kFrozen, false);
+  order["reader"] = std::move(*reader);
+  return order;
 }
 
 }  // namespace baokeeper::plugin::moving

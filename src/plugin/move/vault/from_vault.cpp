@@ -1,7 +1,6 @@
-// A move from Vault: check, rehearse, freeze, snapshot, stop, restore, compare. Vault and a server
-// with its data never run at the same time outside the rehearsal's isolation, because both would
-// revoke the same leases and rotate the same passwords. A snapshot is restored only by the run that
-// saw Vault stop: any later run starts Vault again and takes another.
+// A move from Vault: check, rehearse, switch, compare. The mover pod does the switch. Where that
+// pod is lost before the new cluster has the data, Vault is started again, and a later attempt
+// takes the data anew.
 #include "from_vault.hpp"
 
 #include "../../kubectl/api_group.hpp"
@@ -44,16 +43,10 @@ Result<Done> choose_seal_key(VaultRun& run) {
   return Done{};
 }
 
-Result<Done> find_store(VaultRun& run) {
-  return await(run.move, [&run]() -> Result<std::string> {
-    auto store = run_step(run.move, "store", {});
-    RETURN_IF_ERROR(store);
-    run.store = std::move(*store);
-    return std::string(run.store.empty() ? "The mover pod's store starts." : "");
-  });
-}
-
 Result<Done> open_store(VaultRun& run) {
+  auto store = find_store(run.move, run.move.mover_pod);
+  RETURN_IF_ERROR(store);
+  run.store = std::move(*store);
   std::vector<Object> objects = store_policies(run);
   objects.push_back(store_secret(run));
   for (const Object& object : objects) {
@@ -64,13 +57,16 @@ Result<Done> open_store(VaultRun& run) {
 }
 
 Result<Done> ask_to_stop(VaultRun& run) {
-  return confirm(run.move,
-                 "Next, Vault turns its clients away and is stopped. Nobody is served until the "
-                 "new cluster has the data. What is written from then on is lost if you go back.");
+  return confirm(
+      run.move,
+      std::string(run.move.release.empty() ? "Next, Vault turns its clients away, and you stop it."
+                                           : "Next, Vault is stopped.") +
+          " Nobody is served until the new cluster has the data. What is written from "
+          "then on is lost if you go back.");
 }
 
-/// From a Vault that serves to a restore that may begin. Gives the inventory from before.
-Result<Object> hand_over(VaultRun& run, Time& frozen_at) {
+/// From a Vault that serves to the end of an outage.
+Result<Outcome> hand_over(VaultRun& run) {
   Move& move = run.move;
   for (const auto step : {check_again,
                           choose_seal_key,
@@ -82,7 +78,7 @@ Result<Object> hand_over(VaultRun& run, Time& frozen_at) {
     const auto done = step(run);
     RETURN_IF_ERROR(done);
   }
-  auto before = take_inventory(move);
+  const auto before = take_inventory(move);
   RETURN_IF_ERROR(before);
   Object note;
   note["inventory"] = *before;
@@ -90,18 +86,19 @@ Result<Object> hand_over(VaultRun& run, Time& frozen_at) {
   RETURN_IF_ERROR(kept);
   const auto remembered = remember_keys(move);
   RETURN_IF_ERROR(remembered);
+  auto order = switch_order(run);
+  RETURN_IF_ERROR(order);
   const auto marked = mark(move, kFrozen, true);
   RETURN_IF_ERROR(marked);
-  frozen_at = move.world.now();
-  auto done = stop_vault(run);
-  done = done ? mark(move, kReleased, true) : done;
-  move.keeps_mover = true;
-  done = done ? apply_object(move, restoring_cluster(run, false)) : done;
-  if (!done) {
-    return after_failure(move, done.error()).error();
+  auto outcome = drive_outage(move, std::move(*order));
+  if (!outcome.is(ErrorKind::Unknown)) {
+    return outcome;
   }
-  say(move, "Vault is stopped, and its snapshot is restored.");
-  return before;
+  // The mover pod does not answer. If it is gone, a new one has had no outage.
+  say(move, outcome.error().message);
+  const auto started = start_mover(move);
+  RETURN_IF_ERROR(started);
+  return await_outage(move, false);
 }
 
 /// Mounts without a backend answer with errors, and Vault 2's agent registry is one.
@@ -138,8 +135,14 @@ Result<std::string> look_at_ready(Move& move) {
 }
 
 /// The new cluster serves. Nothing here goes back by itself, because clients may have written.
-Result<Done> settle(VaultRun& run, const Object& before) {
+Result<Done> settle(VaultRun& run) {
   Move& move = run.move;
+  move.keeps_mover = true;
+  const auto served = await_data(move);
+  RETURN_IF_ERROR(served);
+  const auto kept = run_step(move, "keep", {});
+  RETURN_IF_ERROR(kept);
+  const Object& before = kube::object_at(*kept, {"inventory"});
   const auto cluster = read_new_cluster(move, move.name);
   RETURN_IF_ERROR(cluster);
   run.facts["leftOutMounts"] = kube::array_at(vault_progress(move), {"leftOutMounts"});
@@ -161,7 +164,7 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   if (!compared) {
     return stopped(
         "The new cluster serves, but it differs from what Vault had just before the "
-        "freeze, as the lines with STOP say. A client may have deleted that meanwhile. "
+        "switch, as the lines with STOP say. A client may have deleted that meanwhile. "
         "Going on accepts the differences.");
   }
   const auto ready = await(move, [&move] { return look_at_ready(move); });
@@ -182,16 +185,24 @@ Result<Done> settle(VaultRun& run, const Object& before) {
   return close_store(move);
 }
 
-/// Whether the restore that an earlier run has released has happened, or still can.
-Result<bool> can_go_on(VaultRun& run) {
-  const auto cluster =
-      read_object(run.move, run.move.namespace_, full_name(kube::kOpenBaoClusters), run.move.name);
-  RETURN_IF_ERROR(cluster);
-  const auto& fields = schema::kOpenBaoCluster;
-  const bool waits = flag_at(*cluster, fields.spec.restoreFrom.wait);
-  const bool empty =
-      text_at(*cluster, fields.status.workload.restoreFrom.stage) == api::kStageEmpty;
-  return !empty || (!waits && kube::flag_at(run.store, {"final"}));
+/// Whether the new cluster has the data. Otherwise Vault serves afterwards.
+Result<bool> has_switched(Move& move, const Result<Outcome>& outcome) {
+  RETURN_IF_ERROR(outcome);
+  const auto noticed = notice_outcome(move, *outcome);
+  RETURN_IF_ERROR(noticed);
+  if (is_marked(move, kReleased) && is_marked(move, kFrozen)) {
+    const auto cluster =
+        read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
+    RETURN_IF_ERROR(cluster);
+    const auto stage = text_at(*cluster, schema::kOpenBaoCluster.status.workload.restoreFrom.stage);
+    // Only a person decides against a cluster that clients may have written to.
+    if (stage != api::kStageEmpty && outcome->stage != api::outage::kGoingBack) {
+      return true;
+    }
+  }
+  const auto returned = return_to_vault(move);
+  RETURN_IF_ERROR(returned);
+  return false;
 }
 
 }  // namespace
@@ -200,6 +211,17 @@ Object& vault_progress(Move& move) { return kube::make_at(move.progress, {"vault
 
 bool is_marked(Move& move, std::string_view member) {
   return kube::flag_at(vault_progress(move), {member});
+}
+
+Result<Object> find_store(Move& move, const std::string& pod) {
+  Result<Object> store;
+  const auto found = await(move, [&]() -> Result<std::string> {
+    store = run_step_at(move, {pod, move.mover_namespace, "mover", "/baokeeper"}, "store", {});
+    RETURN_IF_ERROR(store);
+    return store->empty() ? "The store of pod " + pod + " starts." : "";
+  });
+  RETURN_IF_ERROR(found);
+  return store;
 }
 
 Result<Done> close_store(Move& move) {
@@ -219,46 +241,26 @@ Result<Done> mark(Move& move, std::string_view member, bool value) {
 
 Result<Done> move_from_vault(Move& move) {
   VaultRun run{move};
-  const auto found = find_store(run);
-  RETURN_IF_ERROR(found);
-  const auto noticed = notice_restore(move);
-  RETURN_IF_ERROR(noticed);
-  const auto goes_on = is_marked(move, kReleased) ? can_go_on(run) : false;
-  RETURN_IF_ERROR(goes_on);
-  Result<Object> before = Object();
-  Time frozen_at{};
-  if (*goes_on) {
-    move.keeps_mover = true;
-    const auto kept = run_step(move, "keep", {});
-    RETURN_IF_ERROR(kept);
-    before = kube::object_at(*kept, {"inventory"});
-  } else {
-    const auto returned = return_to_vault(move);
-    RETURN_IF_ERROR(returned);
-    // An interim server that has restarted has nobody else to unseal it.
-    const auto open =
-        move.progress.contains("files") ? unseal(move, move.old.addresses.front()) : Done{};
-    RETURN_IF_ERROR(open);
-    const auto free = keep_names_free(move);
-    RETURN_IF_ERROR(free);
-    before = hand_over(run, frozen_at);
-    RETURN_IF_ERROR(before);
+  auto switched = has_switched(move, await_outage(move, false));
+  RETURN_IF_ERROR(switched);
+  if (*switched) {
+    return settle(run);
   }
-  const auto served = await_data(run);
-  if (served.is(ErrorKind::NotFound)) {
-    return after_failure(move, served.error());
+  // An interim server that has restarted has nobody else to unseal it.
+  const auto open =
+      move.progress.contains("files") ? unseal(move, move.old.addresses.front()) : Done{};
+  RETURN_IF_ERROR(open);
+  const auto free = keep_names_free(move);
+  RETURN_IF_ERROR(free);
+  const auto outcome = hand_over(run);
+  switched = has_switched(move, outcome);
+  RETURN_IF_ERROR(switched);
+  if (!*switched) {
+    return stopped((outcome->why.empty() ? "" : outcome->why + " ") +
+                   "The switch did not happen. Vault serves, with all its data.");
   }
-  if (!served) {
-    return make_error(
-        served.error().kind,
-        served.error().message +
-            " Vault is off, so nobody is served until the new cluster runs or you go back.");
-  }
-  say(move,
-      *goes_on
-          ? "The new cluster serves."
-          : "The new cluster serves, " + span(move.world.now() - frozen_at) + " after the freeze.");
-  return settle(run, *before);
+  say(move, "The new cluster has the data.");
+  return settle(run);
 }
 
 }  // namespace baokeeper::plugin::moving

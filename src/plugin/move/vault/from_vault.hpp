@@ -1,7 +1,7 @@
 // What the parts of a move from Vault share. from_vault.cpp has their order.
 #pragma once
 
-#include "../move.hpp"
+#include "../outage.hpp"
 
 namespace baokeeper::plugin::moving {
 
@@ -13,6 +13,7 @@ struct VaultRun {
   /// In base64. Empty where the new cluster shares Vault's auto-unseal.
   Sensitive<std::string> seal_key{};
   std::string seal_key_id{};
+  std::chrono::seconds rehearsal{};  // how long it took
 };
 
 /// The members of `progress.vault`, each stored before the effect that it tells of.
@@ -24,22 +25,22 @@ Object& vault_progress(Move& move);
 bool is_marked(Move& move, std::string_view member);
 Result<Done> mark(Move& move, std::string_view member, bool value);
 
+/// The answer of the step store in that pod, once it serves.
+Result<Object> find_store(Move& move, const std::string& pod);
 /// Deletes the Secret and the policies by which restores reach the mover pod.
 Result<Done> close_store(Move& move);
 
 // The checks (check_vault.cpp)
 
-/// Fills `facts`, and the quotas in the record.
+/// Fills `facts`, and for a freeze the quotas in the record.
 Result<Done> check_again(VaultRun& run);
 Result<Done> keep_names_free(Move& move);
 
 // Going back (going_back.cpp)
 
-/// Marks the restore as released where a person has removed spec.restoreFrom.wait.
-Result<Done> notice_restore(Move& move);
+/// Brings the record up to what the mover pod, or a person, has done to Vault and the new cluster.
+Result<Done> notice_outcome(Move& move, const Outcome& outcome);
 Result<Done> return_to_vault(Move& move);
-/// Tells `error`, and goes back. Always an error.
-Result<Done> after_failure(Move& move, const Error& error);
 
 // The objects of the move (vault_objects.cpp). Pure.
 
@@ -53,8 +54,8 @@ Object cluster_secret(const Move& move, const std::string& cluster, std::string 
 Object seal_secret(const VaultRun& run, const std::string& cluster);
 /// `snapshot`: the answer of the step rehearsal-snapshot.
 Object rehearsal_restore(const VaultRun& run, const Object& snapshot);
-/// The manifest with spec.restoreFrom.
-Object restoring_cluster(const VaultRun& run, bool waits);
+/// The manifest with a spec.restoreFrom that waits.
+Object restoring_cluster(const VaultRun& run);
 /// For the steps that take a snapshot.
 Object snapshot_order(const VaultRun& run);
 
@@ -66,7 +67,7 @@ Result<Object> run_step_in(Move& move,
                            const Object& cluster,
                            const std::string& step,
                            Object order);
-/// Vault's own rate limits, which the snapshot lacks because the freeze has changed them.
+/// Vault's own rate limits, which the snapshot lacks where a freeze has changed them.
 Result<Done> restore_quotas(Move& move, const Object& cluster);
 /// Shows every difference from `before`. The error says that data is missing.
 Result<Done> compare_with(VaultRun& run,
@@ -74,8 +75,8 @@ Result<Done> compare_with(VaultRun& run,
                           const Object& before,
                           bool rehearsal);
 Result<Done> start_empty(VaultRun& run);
-/// Until it serves. NotFound: it cannot get the snapshot, and has served nobody.
-Result<Done> await_data(VaultRun& run);
+/// Until the restored servers serve, also at the old addresses.
+Result<Done> await_data(Move& move);
 /// Deletes the new cluster, and waits until its servers are gone. Volumes and keys go too only if
 /// it never had data.
 Result<Done> remove_cluster(Move& move);
@@ -86,11 +87,16 @@ Result<Object> take_inventory(Move& move);
 Result<Done> rehearse(VaultRun& run);
 Result<Done> remove_copy(Move& move);
 
-// Vault's servers (cut_over.cpp)
+// The switch (cut_over.cpp)
 
-/// Freezes Vault, takes its last snapshot and sees it stop.
-Result<Done> stop_vault(VaultRun& run);
-/// Has Vault run, unsealed, and let its clients in. Nothing if it was never frozen.
-Result<Done> revive_vault(Move& move);
+/// For the mover pod. It starts the pod that reads the leader's volume.
+Result<Object> switch_order(VaultRun& run);
+/// That pod, for the `server` whose data is on `claim`. Invalid: why there can be none. Pure.
+Result<Object> reader_pod(const Move& move,
+                          const Object& server,
+                          const Object& claim,
+                          std::chrono::seconds life);
+Findings check_volumes(Move& move);
+Result<Done> remove_reader(Move& move);
 
 }  // namespace baokeeper::plugin::moving

@@ -1,5 +1,6 @@
-// Back to Vault, after a failure or with --back. The new cluster goes first.
+// Back to Vault, with --back or where the mover pod could not finish. The new cluster goes first.
 #include "../../kubectl/api_group.hpp"
+#include "../addresses/addresses.hpp"
 #include "from_vault.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
@@ -11,8 +12,10 @@ Result<Done> remove_restored(Move& move) {
   if (!is_marked(move, kReleased)) {
     return Done{};
   }
-  const auto removed = remove_cluster(move);
-  RETURN_IF_ERROR(removed);
+  for (const auto step : {remove_cluster, lead_to_old}) {
+    const auto done = step(move);
+    RETURN_IF_ERROR(done);
+  }
   vault_progress(move)["unused"] = false;
   vault_progress(move)[kMadeCluster] = false;
   return mark(move, kReleased, false);
@@ -39,7 +42,8 @@ Result<Done> check_token_is_vaults(Move& move) {
 
 }  // namespace
 
-Result<Done> notice_restore(Move& move) {
+Result<Done> notice_outcome(Move& move, const Outcome& outcome) {
+  Object& progress = vault_progress(move);
   if (!is_marked(move, kMadeCluster) || is_marked(move, kReleased)) {
     return Done{};
   }
@@ -48,46 +52,59 @@ Result<Done> notice_restore(Move& move) {
   RETURN_IF_ERROR(cluster);
   const auto& fields = schema::kOpenBaoCluster;
   const bool waits = flag_at(*cluster, fields.spec.restoreFrom.wait) &&
-                     !flag_at(*cluster, fields.status.initialized);
-  return cluster->empty() || waits ? Done{} : mark(move, kReleased, true);
+                     !flag_at(*cluster, fields.status.initialized) && !kube::is_deleting(*cluster);
+  // The volumes of a cluster that was deleted during the outage may have Vault's data.
+  progress[kReleased] = cluster->empty() ? is_marked(move, kFrozen) : !waits;
+  if (kube::text_at(outcome.state, {"task"}) == "vault" && is_marked(move, kFrozen)) {
+    progress[kFrozen] = !outcome.is_undone();
+    progress["unused"] = kube::flag_at(outcome.state, {"unused"});
+    if (const auto* at = outcome.state.if_contains("frozenAt")) {
+      progress["frozenAt"] = *at;  // by the cluster's clock
+    }
+  }
+  return save(move);
 }
 
 /// The new cluster first: it must not run beside Vault.
 Result<Done> return_to_vault(Move& move) {
-  const auto removed = remove_restored(move);
-  RETURN_IF_ERROR(removed);
-  return revive_vault(move);
-}
-
-Result<Done> after_failure(Move& move, const Error& error) {
-  const auto mine = check_claim(move);
-  RETURN_IF_ERROR(mine);
-  move.keeps_mover = false;
-  say(move, error.message);
-  const auto mover = start_mover(move);  // its loss may be the failure
-  RETURN_IF_ERROR(mover);
-  const auto returned = return_to_vault(move);
-  RETURN_IF_ERROR(returned);
-  return stopped("The switch did not happen. Vault serves again, with all its data.");
+  for (const auto step : {remove_reader, remove_restored}) {
+    const auto done = step(move);
+    RETURN_IF_ERROR(done);
+  }
+  if (!is_marked(move, kFrozen)) {
+    return Done{};
+  }
+  Object order;
+  if (const auto* quotas = vault_progress(move).if_contains("quotas")) {
+    order["quotas"] = *quotas;
+  }
+  const auto revived = revive_old_servers(move, std::move(order));
+  RETURN_IF_ERROR(revived);
+  return mark(move, kFrozen, false);
 }
 
 Result<Done> undo_vault(Move& move) {
-  const auto noticed = notice_restore(move);
+  const auto outcome = await_outage(move, true);
+  RETURN_IF_ERROR(outcome);
+  const auto noticed = notice_outcome(move, *outcome);
   RETURN_IF_ERROR(noticed);
-  if (is_marked(move, kReleased)) {
-    const auto known = move.progress.contains("files") ? Done{} : check_token_is_vaults(move);
+  const bool has_files = move.progress.contains("files");
+  if (is_marked(move, kReleased) && is_marked(move, kFrozen)) {
+    const bool thaws = !has_files && vault_progress(move).contains("quotas");
+    const auto known = thaws ? check_token_is_vaults(move) : Done{};
     RETURN_IF_ERROR(known);
     const auto agreed = confirm(move,
                                 "Going back deletes the new cluster and starts Vault with the data "
-                                "of the freeze. Vault lacks all that was written since, and does "
+                                "of the switch. Vault lacks all that was written since, and does "
                                 "not know passwords that were rotated since.");
     RETURN_IF_ERROR(agreed);
   }
   const auto copy = remove_copy(move);
   RETURN_IF_ERROR(copy);
   // The server that a migration of files has made is not the way back: the old release is.
-  const auto returned =
-      move.progress.contains("files") ? remove_restored(move) : return_to_vault(move);
+  const auto reader = has_files ? remove_reader(move) : Done{};
+  RETURN_IF_ERROR(reader);
+  const auto returned = has_files ? remove_restored(move) : return_to_vault(move);
   RETURN_IF_ERROR(returned);
   const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};
   RETURN_IF_ERROR(removed);

@@ -3,6 +3,7 @@
 #include "../../kubectl/api_group.hpp"
 #include "../../openbao/session.hpp"
 #include "../../view.hpp"
+#include "../addresses/addresses.hpp"
 #include "from_vault.hpp"
 
 #include "baokeeper/api/cluster.hpp"
@@ -44,25 +45,12 @@ Result<std::string> look_at_empty(Move& move) {
              : "The empty server does not run yet. " + cluster_words(*cluster);
 }
 
-Result<std::string> look_at_restore(Move& move) {
+Result<std::string> look_at_restore(Move& move, bool available) {
   const auto cluster = read_new_cluster(move, move.name);
   RETURN_IF_ERROR(cluster);
-  if (has_data(*cluster)) {
-    return holds(*cluster, "Available") ? ""
-                                        : "The restored server starts. " + cluster_words(*cluster);
-  }
-  if (condition_of(*cluster, "Degraded").reason == "RestoreFromFailed") {
-    return make_error(ErrorKind::NotFound, printable(cluster_words(*cluster)));
-  }
-  const auto pod = read_object(move, move.mover_namespace, "pod", move.mover_pod);
-  RETURN_IF_ERROR(pod);
-  const bool arrived = text_at(*cluster, kRestoreState.stage) != api::kStageEmpty ||
-                       !text_at(*cluster, kRestoreState.snapshotKey).empty();
-  if (!arrived && (pod->empty() || kube::is_deleting(*pod))) {
-    return make_error(ErrorKind::NotFound,
-                      "Pod " + move.mover_pod + " is gone, and the snapshot with it.");
-  }
-  return "The snapshot is being restored. " + cluster_words(*cluster);
+  return has_data(*cluster) && (!available || holds(*cluster, "Available"))
+             ? ""
+             : "The restored servers start. " + cluster_words(*cluster);
 }
 
 Result<std::string> look_at_removal(Move& move) {
@@ -111,6 +99,9 @@ Result<Object> run_step_in(Move& move,
 }
 
 Result<Done> restore_quotas(Move& move, const Object& cluster) {
+  if (!vault_progress(move).contains("quotas")) {
+    return Done{};
+  }
   Object order;
   order["quotas"] = kube::object_at(vault_progress(move), {"quotas"});
   return await(move, [&]() -> Result<std::string> {
@@ -150,7 +141,7 @@ Result<Done> start_empty(VaultRun& run) {
   if (!run.seal_key.empty()) {
     objects.push_back(seal_secret(run, move.name));
   }
-  objects.push_back(restoring_cluster(run, true));
+  objects.push_back(restoring_cluster(run));
   for (const Object& object : objects) {
     const auto applied = apply_object(move, object);
     RETURN_IF_ERROR(applied);
@@ -158,8 +149,10 @@ Result<Done> start_empty(VaultRun& run) {
   return await(move, [&move] { return look_at_empty(move); });
 }
 
-Result<Done> await_data(VaultRun& run) {
-  return await(run.move, [&run] { return look_at_restore(run.move); });
+Result<Done> await_data(Move& move) {
+  auto done = await(move, [&move] { return look_at_restore(move, false); });
+  done = done ? lead_to_new(move) : done;
+  return done ? await(move, [&move] { return look_at_restore(move, true); }) : done;
 }
 
 Result<Done> remove_cluster(Move& move) {

@@ -2,12 +2,15 @@
 // Disposable copy, which gets its snapshot only after it has shown that it is shut in. Vault serves
 // meanwhile.
 #include "../../kubectl/api_group.hpp"
+#include "../../view.hpp"
 #include "from_vault.hpp"
 
 #include "baokeeper/base/sentences.hpp"
 
 namespace baokeeper::plugin::moving {
 namespace {
+
+constexpr std::chrono::seconds kReadyPatience{120};
 
 /// The operator's words offer a way around the isolation, which a move does not have.
 std::string rehearsal_trouble(const Move& move, const Object& restore) {
@@ -39,6 +42,19 @@ Result<std::string> look_at_rehearsal(Move& move) {
   return phase == "Completed" ? "" : "The copy is not restored yet. " + message;
 }
 
+/// A copy that does not get Ready stands for a cluster that would not, while clients wait for it.
+Result<std::string> look_at_copy(Move& move, Time end) {
+  const auto copy = read_new_cluster(move, copy_name(move));
+  RETURN_IF_ERROR(copy);
+  if (holds(*copy, "Ready")) {
+    return std::string();
+  }
+  const std::string why = "The copy is not Ready. " + condition_of(*copy, "Ready").message;
+  return move.world.now() < end
+             ? Result<std::string>(why)
+             : stopped("The rehearsal failed, and Vault serves as before. " + printable(why));
+}
+
 Result<Done> try_in_copy(VaultRun& run) {
   Move& move = run.move;
   const auto before = take_inventory(move);
@@ -61,7 +77,8 @@ Result<Done> try_in_copy(VaultRun& run) {
   if (!compared) {
     return stopped("The rehearsal failed, and Vault serves as before. " + compared.error().message);
   }
-  return Done{};
+  const Time end = move.world.now() + kReadyPatience;
+  return await(move, [&move, end] { return look_at_copy(move, end); });
 }
 
 }  // namespace
@@ -80,8 +97,9 @@ Result<Done> rehearse(VaultRun& run) {
   const auto removed = remove_copy(move);
   RETURN_IF_ERROR(tried);
   RETURN_IF_ERROR(removed);
+  run.rehearsal = std::chrono::ceil<std::chrono::seconds>(move.world.now() - begun);
   say(move,
-      "The rehearsal has passed after " + span(move.world.now() - begun) + ", with " +
+      "The rehearsal has passed after " + span(run.rehearsal) + ", with " +
           bytes(kube::number_at(move.progress, {"vault", "size"})) + " of data.");
   return Done{};
 }

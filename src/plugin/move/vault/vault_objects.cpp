@@ -28,12 +28,6 @@ constexpr std::string_view kCopiedFields[] = {"version",
 /// The plugin deletes the copy; this is for a run that was interrupted.
 constexpr int kCopyKeptSeconds = 3600;
 
-Object named_object(const kube::Resource& resource, std::string name, std::string namespace_) {
-  return {{"apiVersion", resource.api_version()},
-          {"kind", resource.kind},
-          {"metadata", Object{{"name", std::move(name)}, {"namespace", std::move(namespace_)}}}};
-}
-
 Object store_target(const VaultRun& run) {
   Object target{{"endpoint", kube::text_at(run.store, {"endpoint"})},
                 {"bucket", "move"},
@@ -106,13 +100,13 @@ Object store_secret(const VaultRun& run) {
 
 std::vector<Object> store_policies(const VaultRun& run) {
   const Move& move = run.move;
-  const Object mover = label_selector({{"app.kubernetes.io/name", "baokeeper-mover"},
-                                       {"app.kubernetes.io/instance", record_name(move)}});
+  const Object mover = mover_selector(move);
   const json::array ports =
       list_of_one({{"port", kube::number_at(run.store, {"port"})}, {"protocol", "TCP"}});
   Object in = named_object(kube::kNetworkPolicies, store_name(move) + "-in", move.mover_namespace);
   const json::array jobs{peer_in(move.namespace_, restore_jobs_of(move.name)),
-                         peer_in(move.namespace_, restore_jobs_of(copy_name(move)))};
+                         peer_in(move.namespace_, restore_jobs_of(copy_name(move))),
+                         peer_in(move.mover_namespace, mover)};  // it asks the reader
   in["spec"] = Object{{"podSelector", mover},
                       {"policyTypes", json::array{"Ingress"}},
                       {"ingress", list_of_one({{"from", jobs}, {"ports", ports}})}};
@@ -173,13 +167,13 @@ Object rehearsal_restore(const VaultRun& run, const Object& snapshot) {
   return restore;
 }
 
-Object restoring_cluster(const VaultRun& run, bool waits) {
+Object restoring_cluster(const VaultRun& run) {
   constexpr std::int64_t kUsualLargest = std::int64_t{8} << 30U;
   Object cluster = run.move.manifest;
   Object from{{"cluster", "vault"},
               {"snapshot", "vault/final.snap"},
               {"target", store_target(run)},
-              {"wait", waits}};
+              {"wait", true}};
   const auto rehearsed = kube::number_at(run.move.progress, {"vault", "size"});
   if (2 * rehearsed > kUsualLargest) {
     from["maxSnapshotSizeBytes"] = 2 * rehearsed;
@@ -192,8 +186,11 @@ Object snapshot_order(const VaultRun& run) {
   const Move& move = run.move;
   Object order = order_for_old(move);
   json::array dropped = kube::array_at(run.facts, {"leaveOut"});
-  // Those of the freeze would turn the new cluster's clients away. The others are written again.
-  dropped.emplace_back("sys/quotas/rate-limit/");
+  if (const auto& quotas = kube::at(move.progress, {"vault", "quotas"}); quotas.is_object()) {
+    // Those of the freeze would turn the new cluster's clients away. The others are written again.
+    dropped.emplace_back("sys/quotas/rate-limit/");
+    order["quotas"] = quotas;
+  }
   order["leaveOut"] = std::move(dropped);
   order["version"] = kube::text_at(move.manifest, {"spec", "version"});
   order["vaultVersion"] = kube::text_at(run.facts, {"version"});
@@ -201,7 +198,6 @@ Object snapshot_order(const VaultRun& run) {
   order["keys"] = keys_json(move);
   order["sealKey"] = run.seal_key.reveal();
   order["sealKeyId"] = run.seal_key_id;
-  order["quotas"] = kube::object_at(move.progress, {"vault", "quotas"});
   return order;
 }
 

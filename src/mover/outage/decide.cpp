@@ -1,0 +1,71 @@
+#include "decide.hpp"
+
+#include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/restore_from/restore_from.hpp"
+#include "baokeeper/kube/object.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::mover {
+
+Role role_in(const Reply& reply) {
+  if (reply.body.contains("is_self")) {
+    return flag_at(reply.body, {"is_self"}) ? Role::Leader : Role::Standby;
+  }
+  // A sealed server says so in JSON. A load balancer without servers has other words.
+  return reply.body.contains("errors") ? Role::Sealed : Role::Silent;
+}
+
+Standbys judge_standbys(std::span<const Role> roles, std::size_t leader) {
+  const bool leads = roles[leader] == Role::Leader;
+  const auto others = [&](Role role) {
+    return std::ranges::count(roles, role) - (roles[leader] == role ? 1 : 0);
+  };
+  // Without a majority the leader steps down, and nobody follows it. One that is silent may vote.
+  const bool can_elect = 2 * (others(Role::Standby) + 1) > std::ssize(roles);
+  if (others(Role::Leader) > 0 || (!leads && can_elect && roles.size() > 1)) {
+    return Standbys::LeaderChanged;
+  }
+  return others(Role::Standby) > 0 ? Standbys::StillAnswer : Standbys::Gone;
+}
+
+bool may_run(const json::object& pod) {
+  return std::ranges::any_of(array_at(pod, {"status", "containerStatuses"}), [](const auto& one) {
+    return one.is_object() && kube::at(one.get_object(), {"state", "running"}).is_object();
+  });
+}
+
+std::optional<std::string> container_end(const json::object& pod, std::string_view container) {
+  for (const auto& one : array_at(pod, {"status", "containerStatuses"})) {
+    const auto* status = one.if_object();
+    for (const char* state : {"state", "lastState"}) {
+      if (status != nullptr && text_at(*status, {"name"}) == container &&
+          kube::at(*status, {state, "terminated"}).is_object()) {
+        return std::string(text_at(*status, {state, "terminated", "message"}));
+      }
+    }
+  }
+  return std::nullopt;
+}
+
+Result<bool> is_restored(const json::object& cluster) {
+  if (cluster.empty() || kube::is_deleting(cluster)) {
+    return make_error(ErrorKind::Gone, "Somebody has deleted the new cluster.");
+  }
+  if (flag_at(cluster, {"status", "initialized"})) {
+    return true;
+  }
+  const auto conditions = api::parse_conditions(kube::at(cluster, {"status", "conditions"}));
+  const auto* degraded = api::find(conditions, api::condition::kDegraded);
+  if (degraded != nullptr && degraded->reason == Reason("RestoreFromFailed")) {
+    return make_error(ErrorKind::NotFound, degraded->message);
+  }
+  return false;
+}
+
+bool is_unused(const json::object& cluster) {
+  return !flag_at(cluster, {"status", "initialized"}) &&
+         text_at(cluster, {"status", "workload", "restoreFrom", "stage"}) == api::kStageEmpty;
+}
+
+}  // namespace baokeeper::mover
