@@ -2,10 +2,13 @@
 
 import contextlib
 import os
+import pathlib
 import pty
+import shutil
 import signal
 import subprocess
 import tempfile
+import weakref
 from collections.abc import Iterator, Sequence
 
 from dev.sandbox import ENTRIES
@@ -61,11 +64,14 @@ class Terminal:
 class Mover:
     """Somebody with the token and the unseal keys of `release`. `words` follow each command.
 
-    `heard` has all that the commands printed, and the arguments of every kubectl that ran.
+    `heard` has all that the commands printed, and the arguments of every kubectl that ran. They run in
+    `directory`, where they leave their files.
     """
 
     def __init__(self, release: str, namespace: str, token: str, keys: Sequence[str], *words: str) -> None:
         self.token, self.keys, self.heard = token, list(keys), ""
+        self.directory = pathlib.Path(tempfile.mkdtemp(prefix="move-"))
+        weakref.finalize(self, shutil.rmtree, self.directory, ignore_errors=True)
         self._command = [str(plugin.PROGRAM), "move", release, f"--namespace={namespace}", "--timeout=4m", *words]
         self._environment = {"KUBECTL": str(KUBECTL)}
         if installation.operator_log:  # the sandbox, whose operator has no Deployment
@@ -84,7 +90,7 @@ class Mover:
     def run(self, *words: str, **variables: str) -> Ended:
         """Without a terminal. Its `stdout` has both outputs, with single blanks between the words."""
         with self._started(BAO_TOKEN=self.token, **variables) as environment:
-            ended = subprocess.run([*self._command, *words], env=environment, input="".join(f"{key}\n" for key in self.keys),
+            ended = subprocess.run([*self._command, *words], env=environment, cwd=self.directory, input="".join(f"{key}\n" for key in self.keys),
                                    stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         self.heard += ended.stdout
         if ended.returncode != -signal.SIGKILL:
@@ -118,7 +124,7 @@ class Mover:
         """Once token and keys are typed."""
         keyboard, screen = pty.openpty()
         with self._started() as environment:
-            process = subprocess.Popen([*self._command, *words], env=environment, stdin=screen, stdout=screen, stderr=screen)
+            process = subprocess.Popen([*self._command, *words], env=environment, cwd=self.directory, stdin=screen, stdout=screen, stderr=screen)
             os.close(screen)
             terminal = Terminal(process, keyboard)
             try:
