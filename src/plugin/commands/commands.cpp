@@ -311,7 +311,9 @@ const std::vector<Command>& commands() {
        "RELEASE, or: move --address URL --name NAME",
        "switch from a release of the OpenBao or Vault chart, or from a Vault elsewhere",
        "It imports the release, checks everything, asks for a token and the unseal keys, makes the "
-       "new cluster, moves the data, and says what clients must change. It asks before each step "
+       "new cluster, moves the data, and leads the release's Services to it, so that clients "
+       "keep their address. At the end it writes the manifests to commit and a list of what is "
+       "left to do into the directory NAME-manifests. It asks before each step "
        "that cannot be taken back. After an interruption, run it again. The token may be in "
        "BAO_TOKEN or VAULT_TOKEN. The old volumes stay as they are.",
        "move vault -n vault --check",

@@ -71,6 +71,34 @@ std::map<std::string, Object> ask_servers(World& world,
   return found;
 }
 
+/// The records of `kubectl baokeeper move` that have not ended. A move stops servers before it
+/// makes its cluster, so only these show it then.
+Call list_open_moves(const Request& request) {
+  Call call{
+      {"get", "configmaps", "--selector=" + std::string(kOpenMoveAnnotation), "--output=json"},
+      {},
+      kServerLimit};
+  if (request.everywhere) {
+    call.words.emplace_back("--all-namespaces");
+  }
+  return call;
+}
+
+/// A note for each.
+std::vector<std::string> open_moves_in(const Answer& answer) {
+  std::vector<std::string> notes;
+  for (const auto& record : items_of(answer)) {
+    if (const std::string command = open_move(record.as_object()); !command.empty()) {
+      notes.push_back("A move in namespace " + kube::key_of(record.as_object()).namespace_ +
+                      " has not ended. The old servers may be stopped, and an interim server may "
+                      "have the only current data, so delete nothing. If its command no longer "
+                      "runs, run it again: " +
+                      command);
+    }
+  }
+  return notes;
+}
+
 std::optional<Seen> look(World& world, const Request& request) {
   const std::string& name = request.names.front();
   const auto answers = world.kubectl.run(with_operator_calls(
@@ -81,6 +109,12 @@ std::optional<Seen> look(World& world, const Request& request) {
   seen.flags = repeated_flags(request);
   if (!answers[0].ok() || !parsed.is_object()) {
     fail(world, explain(answers[0], "read the cluster " + name, seen.flags));
+    if (answers[0].err.find("NotFound") != std::string::npos) {
+      for (const std::string& note :
+           open_moves_in(world.kubectl.run(std::vector{list_open_moves(request)}).front())) {
+        fail(world, note);
+      }
+    }
     return std::nullopt;
   }
   seen.cluster = std::move(parsed.get_object());
@@ -121,7 +155,8 @@ std::optional<Page> page(World& world, const Request& request) {
   if (request.everywhere) {
     words.emplace_back("--all-namespaces");
   }
-  const auto answers = world.kubectl.run(with_operator_calls({Call{std::move(words)}}));
+  const auto answers =
+      world.kubectl.run(with_operator_calls({Call{std::move(words)}, list_open_moves(request)}));
   const Answer& answer = answers.front();
   if (!answer.ok()) {
     fail(world, explain(answer, "list the clusters", repeated_flags(request)));
@@ -129,12 +164,20 @@ std::optional<Page> page(World& world, const Request& request) {
   }
   const auto clusters = items_of(answer);
   const Absence absence = operator_absence(answers, namespaces_of(clusters), request);
+  std::vector<std::string> moves = open_moves_in(answers[1]);
+  if (clusters.empty() && !answers[1].ok()) {
+    moves.emplace_back("Whether a move has begun is unknown: ConfigMaps could not be listed.");
+  }
   Page made;
   if (request.has("output") || request.has("watch")) {
     Object list = status_list_json(clusters);
     if (!absence.empty()) {
       list["notes"].emplace_array().emplace_back(absence.words);
       list["next"] = absence.advice;
+    }
+    for (const std::string& note : moves) {
+      kube::json::value& notes = list["notes"];
+      (notes.is_array() ? notes.get_array() : notes.emplace_array()).emplace_back(note);
     }
     made.data = json_line(list);
   }
@@ -149,6 +192,9 @@ std::optional<Page> page(World& world, const Request& request) {
                   "There are no clusters. The first one: " + manual_page("docs/quickstart.md"),
                   0)
             : "There are no clusters in this namespace. In all: kubectl baokeeper status -A\n";
+  }
+  for (const std::string& note : moves) {
+    made.text += "\n" + paragraph("", note, 0);
   }
   if (!absence.empty()) {
     made.text += "\n" + paragraph("", absence.text(), 0);

@@ -163,7 +163,7 @@ Result<Done> unseal(Move& move, const std::string& address);
 /// Blocks where Argo CD or Flux would undo what the move does to the release.
 Findings check_keepers(Move& move);
 
-// Secrets and clients (secrets.cpp, clients.cpp)
+// Secrets (secrets.cpp)
 
 /// The value that `source` names in the old namespace; otherwise it asks the person.
 Result<Sensitive<std::string>> secret_value(Move& move, const chart::SecretSource& source);
@@ -171,11 +171,6 @@ Result<Sensitive<std::string>> secret_value(Move& move, const chart::SecretSourc
 Findings check_secrets(Move& move);
 /// Creates them in the new namespace, but for the three Secrets of spec.moveFrom.
 Result<Done> provide_secrets(Move& move);
-/// Moves host names, node ports and fixed addresses from the manifest into `progress`, because the
-/// release still has them. client_page() says how to add them.
-void hold_back_entrances(Move& move);
-/// What clients must change, and what is left to remove.
-std::string client_page(const Move& move);
 
 // File and PebbleDB storage (files/)
 

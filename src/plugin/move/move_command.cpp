@@ -5,6 +5,11 @@
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 #include "../view.hpp"
+#include "addresses/addresses.hpp"
+#include "ending/for_git.hpp"
+#include "ending/last_page.hpp"
+#include "ending/take_out.hpp"
+#include "join/old_release.hpp"
 #include "move.hpp"
 
 #include "baokeeper/base/yaml.hpp"
@@ -41,6 +46,8 @@ Result<Done> check_all(Move& move, Findings found) {
     add(check_keepers(move));
     add(check_secrets(move));
   }
+  add(check_addresses(move));
+  add(check_directory(move));
   add(check_files(move));
   add(move.old.vault ? check_vault(move) : check_join(move));
   add(check_keys(move));
@@ -64,67 +71,55 @@ Result<Done> provide_namespace(Move& move) {
   return Done{};
 }
 
-void tell_done(Move& move) {
-  move.world.out << "\n"
-                 << client_page(move) << "\n"
-                 << paragraph("",
-                              "Moved: OpenBaoCluster " + move.name + " in namespace " +
-                                  move.namespace_ + " has the data.",
-                              0);
-}
-
-Result<Done> repeat_last_page(Move& move) {
-  const auto cluster =
-      read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
-  RETURN_IF_ERROR(cluster);
-  if (cluster->empty()) {
-    move.only_back = true;
-    return stopped("An earlier move made OpenBaoCluster " + move.name +
-                   ", which is gone. To begin a new move, delete ConfigMap " + record_name(move) +
-                   ".");
-  }
-  tell_done(move);
+/// So that `status` leads whoever is on call to `command`, also before there is a cluster. Null
+/// says that the move has ended.
+Result<Done> name_command_on_record(Move& move, const json::value& command) {
+  Object patch;
+  kube::make_at(patch, {"metadata", "annotations"})[kOpenMoveAnnotation] = command;
+  kube::make_at(patch, {"metadata", "labels"})[kOpenMoveAnnotation] =
+      command.is_null() ? json::value() : json::value("true");
+  const auto patched = joining::patch_object(move, {}, "configmap", record_name(move), patch);
+  RETURN_IF_ERROR(patched);
   return Done{};
 }
 
-/// So that `status` leads whoever is on call to this command.
-void name_command_on_cluster(Move& move) {
+std::string command_for_others(const Move& move) {
   const bool has_namespace = chart::has_text(repeated_flags(move.request), " -n ");
-  kube::make_at(move.manifest, {"metadata", "annotations"})[kOpenMoveAnnotation] =
-      command_again(move, has_namespace ? "" : "-n " + move.old.namespace_);
+  return command_again(move, has_namespace ? "" : "-n " + move.old.namespace_);
+}
+
+Result<Done> open_the_move(Move& move) {
+  const std::string command = command_for_others(move);
+  kube::make_at(move.manifest, {"metadata", "annotations"})[kOpenMoveAnnotation] = command;
+  const auto saved = save(move);
+  RETURN_IF_ERROR(saved);
+  return name_command_on_record(move, json::value(command));
 }
 
 Result<Done> close_move(Move& move) {
-  Object patch;
-  kube::make_at(patch, {"metadata", "annotations"})[kOpenMoveAnnotation] = nullptr;
-  const auto closed = kubectl_in(move,
-                                 move.namespace_,
-                                 {"patch",
-                                  full_name(kube::kOpenBaoClusters),
-                                  move.name,
-                                  "--type=merge",
-                                  "--patch=" + json::serialize(patch)},
-                                 "end the move of " + move.name);
+  const auto closed = joining::patch_object(
+      move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name, end_of_move_patch());
   RETURN_IF_ERROR(closed);
+  const auto named = name_command_on_record(move, nullptr);
+  RETURN_IF_ERROR(named);
   move.progress[kMoveDone] = true;
   return save(move);
 }
 
 Result<Done> go_forward(Move& move) {
-  name_command_on_cluster(move);
-  for (const auto step : {save, provide_namespace, provide_secrets}) {
+  for (const auto step : {open_the_move,
+                          provide_namespace,
+                          provide_secrets,
+                          plan_addresses,
+                          migrate_files,
+                          move.old.vault ? move_from_vault : move_by_join,
+                          finish_files,
+                          take_out_of_release,
+                          close_move,
+                          write_last_page}) {
     const auto done = step(move);
     RETURN_IF_ERROR(done);
   }
-  const auto migrated = migrate_files(move);
-  RETURN_IF_ERROR(migrated);
-  const auto moved = move.old.vault ? move_from_vault(move) : move_by_join(move);
-  RETURN_IF_ERROR(moved);
-  const auto finished = finish_files(move);
-  RETURN_IF_ERROR(finished);
-  const auto closed = close_move(move);
-  RETURN_IF_ERROR(closed);
-  tell_done(move);
   return Done{};
 }
 
@@ -165,10 +160,15 @@ Result<Done> go_back(Move& move) {
   RETURN_IF_ERROR(undone);
   const auto files = undo_files(move);
   RETURN_IF_ERROR(files);
+  const auto owned = put_into_release(move);
+  RETURN_IF_ERROR(owned);
   stop_mover(move);
   const auto forgotten = forget(move);
   RETURN_IF_ERROR(forgotten);
   say(move, "The move is taken back, and the old servers serve.");
+  if (move.progress.contains("kept")) {
+    say(move, "Do not apply the manifests that it wrote, and take them out of Git.");
+  }
   return Done{};
 }
 
@@ -207,13 +207,13 @@ Result<Done> play_move(Move& move) {
   }
   auto found = move.begun ? Findings() : find_source(move);
   RETURN_IF_ERROR(found);
+  move.name = kube::key_of(move.manifest).name;
+  move.namespace_ = kube::key_of(move.manifest).namespace_;
   if (!move.begun && !move.release.empty() && !move.request.has("manifest")) {
     hold_back_entrances(move);
   }
-  move.name = kube::key_of(move.manifest).name;
-  move.namespace_ = kube::key_of(move.manifest).namespace_;
   if (kube::flag_at(move.progress, {kMoveDone}) && !back) {
-    return repeat_last_page(move);
+    return write_last_page(move);
   }
   if (move.begun && move.request.has("check")) {
     return stopped(

@@ -2,7 +2,8 @@
 // person's own manifest and flags on top. It only reads.
 #include "../import/import_command.hpp"
 #include "../import/readers/yaml_reader.hpp"
-#include "../import/secrets.hpp"
+#include "../openbao/reply.hpp"
+#include "ending/left_to_do.hpp"
 #include "move.hpp"
 
 #include "baokeeper/api/cluster.hpp"
@@ -92,6 +93,8 @@ Result<Findings> take_release(Move& move) {
   move.old = imported->old;
   move.manifest = imported->manifest;
   move.secrets = imported->secrets;
+  move.progress["import"] =
+      import_leftovers(*imported, kube::key_of(move.manifest).namespace_ == move.old.namespace_);
   Findings found;
   if (move.request.has("manifest")) {
     return found;
@@ -106,16 +109,10 @@ Result<Findings> take_release(Move& move) {
     found.push_back(
         {Finding::Grade::Blocks, "Import", field + " has a placeholder." + advice, edit});
   }
-  for (const chart::Row& row : imported->rows) {
-    if (row.fate == chart::Fate::Lost) {
-      found.push_back({Finding::Grade::Warning,
-                       "Import",
-                       chart::shown(row.path) + " is not carried over. " + row.why});
-    }
-  }
-  for (const std::string& note : imported->notes) {
-    if (!note.starts_with("There is no spec.moveFrom")) {  // that is about applying it by hand
-      found.push_back({Finding::Grade::Note, "Import", note});
+  for (const auto& [member, grade] :
+       {std::pair("warnings", Finding::Grade::Warning), {"notes", Finding::Grade::Note}}) {
+    for (std::string& words : strings_in(kube::array_at(move.progress, {"import", member}))) {
+      found.push_back({grade, "Import", std::move(words)});
     }
   }
   return found;

@@ -200,21 +200,6 @@ TEST(MoveStanding, MakesNoRequestTwice) {
   EXPECT_NE(standing("{}", R"({"phase": "DemotingBlue", "wayBack": "Closed"})").no_way_back, "");
 }
 
-TEST(OldRelease, WidensOnlyServicesOfItsLeader) {
-  const auto service = [](const char* name, std::string_view selector) {
-    return Object{{"metadata", Object{{"name", name}}},
-                  {"spec", Object{{"selector", parsed(selector)}}}};
-  };
-  EXPECT_EQ(
-      joining::leader_selectors({service("all", R"({"app": "a"})"),
-                                 service("active", R"({"app": "a", "openbao-active": "true"})"),
-                                 service("standby", R"({"app": "a", "openbao-active": "false"})"),
-                                 service("other", R"({"app": "b", "openbao-active": "true"})"),
-                                 service("bare", R"({"openbao-active": "true"})")},
-                                parsed(R"({"app": "a"})")),
-      parsed(R"({"active": {"openbao-active": "true"}})"));
-}
-
 struct MoveOfARelease : testing::Test {
   struct NoKubectl final : Kubectl {
     std::vector<Answer> run(const std::vector<Call>& /*calls*/) override { return {}; }

@@ -1,6 +1,6 @@
-// The Secrets that a move makes, and its last page. Every secret value has "hush" in it.
+// The Secrets that a move makes. Every secret value has "hush" in it.
 #include "import_stage.hpp"
-#include "move/move.hpp"
+#include "move/addresses/addresses.hpp"
 
 #include <filesystem>
 #include <fstream>
@@ -152,94 +152,9 @@ TEST_F(MoveSecrets, AValueOfSeveralLinesComesFromAFile) {
   }
 }
 
-struct MoveClients : MoveSecrets {
-  void release_has(const std::string& marks, const std::string& more = {}) {
-    stage.kubectl.answer_ending("statefulsets --namespace=old --output=json",
-                                {0,
-                                 kube::json::serialize(yaml_object(
-                                     "items: [{kind: StatefulSet, metadata: {name: bao, " + marks +
-                                     "}, spec: {template: {metadata: {labels: {app: bao, "
-                                     "helm.sh/chart: vault-0.30.0}}}}}, " +
-                                     more + "]")),
-                                 {}});
-  }
-  std::string page() const {
-    std::istringstream text(moving::client_page(move));
-    std::string line;
-    for (std::string word; text >> word;) {
-      line += word + " ";
-    }
-    return line;
-  }
-  bool says(std::string_view words) const { return page().find(words) != std::string::npos; }
-};
-
-TEST_F(MoveClients, ThePageNamesWhatTheNewClusterWouldLoseWithTheRelease) {
-  move.namespace_ = "old";
-  move.manifest = yaml_object("spec: {tls: {publicSecretName: tls}}");
-  const std::string of_release = "annotations: {meta.helm.sh/release-name: bao}";
-  release_has(of_release,
-              "{kind: Secret, metadata: {name: tls, " + of_release +
-                  "}}, {kind: Secret, metadata: {name: other, " + of_release + "}}");
-  EXPECT_TRUE(says("The new cluster needs Secret tls, which is part of the release."));
-  EXPECT_FALSE(says("Secret other"));
-  move.namespace_ = "new";  // it has a copy there
-  EXPECT_FALSE(says("Secret tls, which"));
-}
-
-TEST_F(MoveClients, ThePageNamesWhatLeadsToTheOldServersAndNothingElse) {
-  move.old.vault = move.old.shamir = true;
-  request.kubectl = {"--context=prod"};
-  move.manifest = yaml_object("spec: {tls: {enabled: true}}");
-  release_has("annotations: {meta.helm.sh/release-name: bao}",
-              "{kind: Service, metadata: {name: bao-active}, spec: {type: NodePort, selector: "
-              "{app: bao, vault-active: 'true'}}},"
-              "{kind: Service, metadata: {name: shop}, spec: {selector: {app: shop}}},"
-              "{kind: Ingress, metadata: {name: front}, spec: {defaultBackend: {service: {name: "
-              "bao-active}}}},"
-              "{kind: HTTPRoute, metadata: {name: shop}, spec: {parentRefs: [{name: bao-active}], "
-              "rules: [{backendRefs: [{name: shop}]}]}},"
-              "{kind: Deployment, metadata: {name: bao-agent-injector, labels: "
-              "{app.kubernetes.io/instance: bao}}}");
-  stage.kubectl.answer_ending("cronjobs --namespace=old --output=json",
-                              forbidden("list", "cronjobs"));
-  for (const auto* words : {"https://keys-active.new.svc:8200",
-                            "kubectl get configmap keys-connection -n new --context=prod",
-                            "s. instead of hvs.",
-                            "Services bao-active (NodePort).",
-                            "Ingress front.",
-                            "Deployment bao-agent-injector",
-                            "Unknown: the cronjobs",
-                            "rotate-keys -target=recovery",
-                            "--set global.externalVaultAddr=https://keys-active.new.svc:8200",
-                            "helm uninstall bao -n old --kube-context=prod"}) {
-    EXPECT_TRUE(says(words)) << words << "\n" << page();
-  }
-  EXPECT_FALSE(says("shop"));
-}
-
-TEST_F(MoveClients, AReleaseInGitIsRemovedThere) {
-  move.manifest = yaml_object("spec: {tls: {enabled: false}}");
-  release_has(
-      "labels: {helm.toolkit.fluxcd.io/name: r}, annotations: {meta.helm.sh/release-name: bao}");
-  EXPECT_TRUE(says("Do that in Git, and only then let Flux sync again"));
-  for (const auto* words : {"helm uninstall", "hvs.", "rotate-keys", "-connection", "https://"}) {
-    EXPECT_FALSE(says(words)) << words;
-  }
-}
-
-TEST_F(MoveClients, WhatOnlyOneInstallationCanHaveWaitsForTheRelease) {
-  move.manifest = yaml_object(
-      "spec: {ingress: {host: a.example.org, tlsSecretName: seal}, service: {type: NodePort, "
-      "nodePort: 31000, annotations: "
-      "{external-dns.alpha.kubernetes.io/hostname: a, metallb.io/loadBalancerIPs: b, team: c}}}");
+TEST_F(MoveSecrets, WhatAHeldBackIngressNamesIsProvidedToo) {
+  move.manifest = yaml_object("spec: {ingress: {host: a.example.org, tlsSecretName: seal}}");
   moving::hold_back_entrances(move);
-  moving::hold_back_entrances(move);
-  EXPECT_EQ(kube::json::serialize(move.manifest),
-            R"({"spec":{"service":{"type":"NodePort","annotations":{"team":"c"}}}})");
-  EXPECT_TRUE(says(
-      R"(keys -n new --type merge -p '{"spec":{"ingress":{"host":"a.example.org","tlsSecretName":"seal"},"service":{"nodePort":31000,"annotations":{"external)"))
-      << page();
   needs({});
   EXPECT_EQ(moving::check_secrets(move).size(), 1U);
 }

@@ -28,14 +28,6 @@ bool meets(const Object& requirement, const Object& labels) {
   return is_in == (relation == "In");
 }
 
-bool isolates(const Object& policy, std::string_view direction) {
-  const auto& types = kube::array_at(policy, {"spec", "policyTypes"});
-  if (!types.empty()) {
-    return has_text_item(types, direction);
-  }
-  return direction == "Ingress" || !kube::array_at(policy, {"spec", "egress"}).empty();
-}
-
 Object peer(const std::string& namespace_, std::string_view label, std::string_view value) {
   Object made;
   if (namespace_.empty()) {
@@ -81,45 +73,6 @@ std::string find_operator(Move& move) {
   return found;
 }
 
-Result<Done> set_selector(Move& move, const std::string& service, const Object& selector) {
-  const auto found = read_object(move, move.old.namespace_, "service", service);
-  RETURN_IF_ERROR(found);
-  if (!found->empty()) {
-    Object patch;
-    kube::make_at(patch, {"spec"})["selector"] = selector;
-    const auto patched = patch_object(move, move.old.namespace_, "service", service, patch);
-    RETURN_IF_ERROR(patched);
-  }
-  return Done{};
-}
-
-Result<Done> widen_services(Move& move, const Object& labels) {
-  const auto services = list_objects(move, move.old.namespace_, "services");
-  RETURN_IF_ERROR(services);
-  const Object narrow = leader_selectors(*services, labels);
-  if (narrow.empty()) {
-    return Done{};
-  }
-  // Recorded first: once it is changed, nothing shows what the selector was.
-  for (const auto& service : narrow) {
-    kube::make_at(move.progress, {"join", "services"})[service.key()] = service.value();
-  }
-  const auto saved = save(move);
-  RETURN_IF_ERROR(saved);
-  for (const auto& service : narrow) {
-    Object without;
-    for (const auto& label : service.value().get_object()) {
-      without[label.key()] = nullptr;
-    }
-    const auto changed = set_selector(move, service.key(), without);
-    RETURN_IF_ERROR(changed);
-    say(move,
-        "Service " + std::string(service.key()) +
-            " selects every old server during the move. They hand requests on to the leader.");
-  }
-  return Done{};
-}
-
 }  // namespace
 
 bool selects(const Object& selector, const Object& labels) {
@@ -129,23 +82,12 @@ bool selects(const Object& selector, const Object& labels) {
          });
 }
 
-Object leader_selectors(const std::vector<Object>& services, const Object& labels) {
-  Object found;
-  for (const Object& service : services) {
-    Object rest = kube::object_at(service, {"spec", "selector"});
-    Object of_leader;
-    for (const std::string_view label : {api::kActiveLabel, std::string_view("vault-active")}) {
-      if (kube::text_at(rest, {label}) == "true") {
-        of_leader[label] = "true";
-        rest.erase(label);
-      }
-    }
-    // Without any selector, Kubernetes would stop keeping its endpoints.
-    if (!of_leader.empty() && !rest.empty() && kube::contains(labels, rest)) {
-      found[kube::key_of(service).name] = std::move(of_leader);
-    }
+bool isolates(const Object& policy, std::string_view direction) {
+  const auto& types = kube::array_at(policy, {"spec", "policyTypes"});
+  if (!types.empty()) {
+    return has_text_item(types, direction);
   }
-  return found;
+  return direction == "Ingress" || !kube::array_at(policy, {"spec", "egress"}).empty();
 }
 
 Object admitting_policy(const Move& move,
@@ -206,14 +148,10 @@ Result<Done> admit_new_servers(Move& move) {
         "NetworkPolicy " + policy_name(move) +
             " lets the new servers and the operator reach the old servers during the move.");
   }
-  return widen_services(move, kube::object_at(*set, {"spec", "template", "metadata", "labels"}));
+  return Done{};
 }
 
 Result<Done> end_admission(Move& move) {
-  for (const auto& service : kube::object_at(move.progress, {"join", "services"})) {
-    const auto changed = set_selector(move, service.key(), service.value().as_object());
-    RETURN_IF_ERROR(changed);
-  }
   if (!kube::flag_at(move.progress, {"join", "policy"})) {
     return Done{};
   }

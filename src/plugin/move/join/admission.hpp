@@ -1,5 +1,5 @@
-// What the old release has to let through during a move: its Services go on reaching the old
-// servers when a new one leads, and its network policies admit the new servers and the operator.
+// What the old release has to let through during a move: its network policies admit the new servers
+// and the operator.
 #pragma once
 
 #include "../move.hpp"
@@ -12,8 +12,8 @@ namespace baokeeper::plugin::moving::joining {
 /// Whether a Kubernetes label selector, with matchLabels and matchExpressions, has these. Pure.
 bool selects(const Object& selector, const Object& labels);
 
-/// By Service: the labels of its selector that only a leader among pods with `labels` has. Pure.
-Object leader_selectors(const std::vector<Object>& services, const Object& labels);
+/// Whether a NetworkPolicy limits that direction, Ingress or Egress. Pure.
+bool isolates(const Object& policy, std::string_view direction);
 
 /// A policy for the old pods that adds rules only in those directions in which `policies` isolate
 /// them, since a rule in another would isolate them there. Empty where none is needed. Pure.
@@ -23,7 +23,7 @@ Object admitting_policy(const Move& move,
                         const std::string& operator_namespace);
 
 Result<Done> admit_new_servers(Move& move);
-/// Puts Services and policies back as they were.
+/// Removes that policy.
 Result<Done> end_admission(Move& move);
 
 }  // namespace baokeeper::plugin::moving::joining

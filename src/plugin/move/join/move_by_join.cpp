@@ -1,6 +1,8 @@
 // The move of servers with Raft: the operator does it (spec.moveFrom), and this follows it and
 // gives it the person's decisions. All that a second run needs is in the cluster's status.
 #include "../../kubectl/api_group.hpp"
+#include "../addresses/addresses.hpp"
+#include "../ending/left_to_do.hpp"
 #include "admission.hpp"
 #include "move_from.hpp"
 #include "old_release.hpp"
@@ -39,6 +41,33 @@ Result<Done> ask_operator(Move& move, std::string_view request) {
   return patch_spec(move, std::move(spec));
 }
 
+bool leads_to_new(const Move& move) { return kube::flag_at(move.progress, {"join", "led"}); }
+
+/// Recorded first, so that a later run knows where the Services may lead.
+Result<Done> send_clients_to_new(Move& move) {
+  kube::make_at(move.progress, {"join"})["led"] = true;
+  const auto saved = save(move);
+  RETURN_IF_ERROR(saved);
+  return lead_to_new(move);
+}
+
+/// The old servers serve whoever leads, so this is safe until they leave Raft.
+Result<Done> send_clients_to_old(Move& move) {
+  const auto led = lead_to_any_old(move);
+  if (!led || !leads_to_new(move)) {
+    return led;
+  }
+  kube::make_at(move.progress, {"join"})["led"] = false;
+  return save(move);
+}
+
+/// Somebody may ask the operator for the way back, or delete the cluster, without this command.
+bool is_given_up(const Object& cluster, const Standing& standing) {
+  return standing.no_way_back.empty() &&
+         (cluster.empty() || kube::is_deleting(cluster) || standing.kind == Kind::GoingBack ||
+          standing.kind == Kind::TakenBack);
+}
+
 /// Says what the operator does, each thing once.
 class Follower {
  public:
@@ -50,11 +79,15 @@ class Follower {
     const auto waited = await(move_, [&]() -> Result<std::string> {
       const auto cluster = read_new_cluster(move_);
       RETURN_IF_ERROR(cluster);
+      standing = standing_of(*cluster);
+      const auto led = leads_to_new(move_) && is_given_up(*cluster, standing)
+                           ? send_clients_to_old(move_)
+                           : Done{};
+      RETURN_IF_ERROR(led);
       if (cluster->empty()) {
         return stopped("OpenBaoCluster " + move_.name + " was deleted during the move. " +
                        "To create it again, run: " + command_again(move_));
       }
-      standing = standing_of(*cluster);
       tell(standing);
       keep_unsealed(standing);
       return std::ranges::count(kinds, standing.kind) > 0 ? standing.waiting_for : std::string();
@@ -168,20 +201,31 @@ Result<Done> prepare(Move& move, const Object& cluster) {
   RETURN_IF_ERROR(provided);
   const auto admitted = admit_new_servers(move);
   RETURN_IF_ERROR(admitted);
+  const auto led =
+      !leads_to_new(move) || is_given_up(cluster, standing) ? send_clients_to_old(move) : Done{};
+  RETURN_IF_ERROR(led);
   return provide_cluster(move, cluster);
+}
+
+/// Clients that the new servers would fail stay with the old ones until the person has answered.
+Result<Done> ask_to_release(Move& move) {
+  const bool refuses = kube::flag_at(move.progress, {"addresses", "refuses"});
+  const auto led = refuses ? Done{} : send_clients_to_new(move);
+  RETURN_IF_ERROR(led);
+  const std::string changes = client_changes(move);
+  if (!changes.empty()) {
+    move.world.out << "\nCHANGE THIS FIRST\n" << changes << "\n";
+  }
+  return confirm(move,
+                 std::string("The new servers lead") +
+                     (refuses ? "" : ", and the Services that are kept select them") +
+                     ". Next the old servers leave and are stopped, which cannot be "
+                     "taken back. Let the old servers go?");
 }
 
 Result<Done> decide(Move& move, const Standing& standing) {
   if (standing.kind == Kind::AwaitsRelease) {
-    // Removing the release now would end the way back, and the move.
-    const std::string page = client_page(move);
-    move.world.out << "\n"
-                   << page.substr(0, page.find("\nWHEN YOU ARE CONTENT")) << "\n"
-                   << std::flush;
-    return confirm(move,
-                   "The new servers lead, and the old ones hand requests on to them. Next the old "
-                   "servers leave and are stopped, which cannot be taken back, and their addresses "
-                   "no longer answer. Do all clients use the new address?");
+    return ask_to_release(move);
   }
   if (!standing.shamir) {
     return Done{};
@@ -213,6 +257,10 @@ Result<Done> follow_to_end(Move& move) {
           "what is left, run: " +
           command_again(move, "--back"));
     }
+    const auto led = standing->kind == agreed && agreed == Kind::AwaitsRelease
+                         ? send_clients_to_new(move)
+                         : Done{};
+    RETURN_IF_ERROR(led);
     // Both decisions are the same request, so it looks again after a question that took a while.
     const auto done =
         standing->kind == agreed ? ask_operator(move, "promote") : decide(move, *standing);
@@ -270,8 +318,9 @@ Result<Done> roll_back(Move& move, const Standing& standing) {
   if (!standing.no_way_back.empty()) {
     return too_late(move, standing.no_way_back);
   }
-  if (standing.kind == Kind::TakenBack) {
-    return Done{};
+  const auto led = send_clients_to_old(move);
+  if (!led || standing.kind == Kind::TakenBack) {
+    return led;
   }
   // The operator needs a leader and a token for the way back, too.
   const auto open = unseal_interim(move);
@@ -307,6 +356,8 @@ Result<Done> move_by_join(Move& move) {
   using namespace joining;
   const auto released = is_released(move) ? Done{} : join_and_release(move);
   RETURN_IF_ERROR(released);
+  const auto led = lead_to_new(move);  // somebody else may have released the old servers
+  RETURN_IF_ERROR(led);
   say(move, "Stopping the old servers. Their volumes stay.");
   const auto ended = stop_servers(move, move.old.stateful_set, move.old.pods);
   RETURN_IF_ERROR(ended);
@@ -321,6 +372,9 @@ Result<Done> undo_join(Move& move) {
   if (is_released(move)) {
     return too_late(move, "the old servers have been released from Raft");
   }
+  // A record of an earlier release of the plugin has changed Services in another form.
+  const auto planned = plan_addresses(move);
+  RETURN_IF_ERROR(planned);
   const bool created = kube::flag_at(move.progress, {"join", "created"});
   const auto cluster = created ? own_cluster(move) : Object{};
   RETURN_IF_ERROR(cluster);
@@ -331,8 +385,12 @@ Result<Done> undo_join(Move& move) {
     RETURN_IF_ERROR(removed);
     say(move, "OpenBaoCluster " + move.name + " is deleted.");
   }
+  const auto served = created ? send_clients_to_old(move) : Done{};
+  RETURN_IF_ERROR(served);
   const auto leads = created && !move.progress.contains("files") ? await_old_leader(move) : Done{};
   RETURN_IF_ERROR(leads);
+  const auto led = lead_to_old(move);
+  RETURN_IF_ERROR(led);
   const auto cleaned = clean_up(move);
   RETURN_IF_ERROR(cleaned);
   move.progress.erase("join");

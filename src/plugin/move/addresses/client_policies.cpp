@@ -1,0 +1,130 @@
+#include "client_policies.hpp"
+
+#include "../join/admission.hpp"
+#include "../join/old_release.hpp"
+#include "service_plan.hpp"
+
+#include "baokeeper/api/exposure.hpp"
+#include "baokeeper/api/labels.hpp"
+
+#include <algorithm>
+
+namespace baokeeper::plugin::moving {
+namespace {
+
+/// Servers as a policy sees them.
+struct PolicyTarget {
+  std::string namespace_;
+  Object labels;
+  int port = 0;
+  std::string port_names;  // with blanks between them
+};
+
+template <typename Test>
+bool any_object(const json::array& list, const Test& test) {
+  return std::ranges::any_of(
+      list, [&test](const json::value& one) { return one.is_object() && test(one.get_object()); });
+}
+
+bool opens_port(const Object& rule, const PolicyTarget& servers) {
+  const auto& ports = kube::array_at(rule, {"ports"});
+  return ports.empty() || any_object(ports, [&servers](const Object& one) {
+           const auto first = kube::number_at(one, {"port"});
+           return kube::text_at(one, {"protocol"}) != "UDP" &&
+                  (!one.contains("port") ||
+                   chart::is_among(kube::text_at(one, {"port"}), servers.port_names) ||
+                   (first <= servers.port &&
+                    servers.port <= kube::number_at(one, {"endPort"}, first)));
+         });
+}
+
+/// Of a namespace only its name is known, so a selector of other labels is taken to fit.
+bool is_peer(const Object& peer, const std::string& home, const PolicyTarget& servers) {
+  constexpr std::string_view kName = "kubernetes.io/metadata.name";
+  const Object& spaces = kube::object_at(peer, {"namespaceSelector"});
+  Object labels = kube::object_at(spaces, {"matchLabels"});
+  labels[kName] = servers.namespace_;
+  const bool is_there = peer.contains("namespaceSelector") ? joining::selects(spaces, labels)
+                                                           : home == servers.namespace_;
+  return !peer.contains("ipBlock") && is_there &&
+         joining::selects(kube::object_at(peer, {"podSelector"}), servers.labels);
+}
+
+bool lets_out_to(const Object& policy, const PolicyTarget& servers) {
+  return any_object(kube::array_at(policy, {"spec", "egress"}), [&](const Object& rule) {
+    const auto& peers = kube::array_at(rule, {"to"});
+    return opens_port(rule, servers) &&
+           (peers.empty() || any_object(peers, [&](const Object& one) {
+              return is_peer(one, kube::key_of(policy).namespace_, servers);
+            }));
+  });
+}
+
+bool guards(const Object& policy, const PolicyTarget& servers) {
+  return kube::key_of(policy).namespace_ == servers.namespace_ &&
+         joining::isolates(policy, "Ingress") &&
+         joining::selects(kube::object_at(policy, {"spec", "podSelector"}), servers.labels);
+}
+
+bool any_opens(const json::array& rules, const PolicyTarget& servers) {
+  return any_object(rules, [&servers](const Object& rule) { return opens_port(rule, servers); });
+}
+
+}  // namespace
+
+std::vector<std::string> policies_in_the_way(const Move& move,
+                                             const std::vector<Object>& policies,
+                                             const Object& stateful_set) {
+  const api::Cluster cluster = planned_cluster(move);
+  const PolicyTarget before{
+      move.old.namespace_,
+      kube::object_at(stateful_set, {"spec", "template", "metadata", "labels"}),
+      joining::api_port(move.old),
+      "http https"};
+  PolicyTarget after{move.namespace_,
+                     kube::object_at(cluster.spec, {"podMetadata", "labels"}),
+                     arrival_port(cluster),
+                     api::has_public_listener(cluster) ? "public acme" : "api"};
+  after.labels = merge_patched(after.labels, active_labels(move));
+  const std::string target = "port " + std::to_string(after.port) + " of the pods with " +
+                             std::string(api::kClusterLabel) + "=" + move.name + " in namespace " +
+                             move.namespace_;
+  const bool has_own = api::policy_mode(cluster) != api::PolicyMode::Disabled;
+  const bool own_admits =
+      has_own && (!kube::array_at(cluster.spec, {"network", "trustedIngressPeers"}).empty() ||
+                  any_opens(kube::array_at(cluster.spec, {"network", "ingressRules"}), after));
+  const auto admits = [](const Object& policy, const PolicyTarget& servers) {
+    return guards(policy, servers) &&
+           any_opens(kube::array_at(policy, {"spec", "ingress"}), servers);
+  };
+  const bool is_guarded = has_own || std::ranges::any_of(policies, [&](const Object& one) {
+                            return guards(one, after);
+                          });
+  std::vector<std::string> found;
+  for (const Object& policy : policies) {
+    const auto key = kube::key_of(policy);
+    const std::string title = "NetworkPolicy " + key.namespace_ + "/" + key.name;
+    // The old servers' own rules are about reaching each other.
+    const bool is_theirs =
+        key.namespace_ == before.namespace_ &&
+        !kube::object_at(policy, {"spec", "podSelector"}).empty() &&
+        joining::selects(kube::object_at(policy, {"spec", "podSelector"}), before.labels);
+    if (!is_theirs && lets_out_to(policy, before) && !lets_out_to(policy, after)) {
+      found.push_back(title + " lets its pods reach the old servers, but not " + target +
+                      ", where the old addresses will lead. Add that first.");
+    }
+    if (is_guarded && !own_admits && admits(policy, before) && !admits(policy, after)) {
+      found.push_back(title + " admits clients to the old servers, but not to " + target +
+                      ", where the old addresses will lead. Add that first.");
+    }
+  }
+  if (found.empty() && is_guarded && !own_admits &&
+      std::ranges::none_of(policies, [&](const Object& one) { return admits(one, after); })) {
+    found.push_back("No network policy admits clients to " + target +
+                    ", where the old addresses will lead. Add one first, or name the clients in "
+                    "spec.network.trustedIngressPeers.");
+  }
+  return found;
+}
+
+}  // namespace baokeeper::plugin::moving
