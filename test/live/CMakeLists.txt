@@ -170,7 +170,7 @@ foreach(story vault_release traps)
 endforeach()
 
 # The move from Vault as a whole: one entry for each class of stories.
-foreach(class Switch WithTraps Large Refusals NotShutIn Interruptions)
+foreach(class Switch WithTraps Large Refusals NotShutIn Interruptions WithoutThePlugin)
   string(TOLOWER live_from_vault_${class} name)
   add_test(NAME ${name} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/switch/from_vault_test.py ${class})
   set_tests_properties(${name} PROPERTIES

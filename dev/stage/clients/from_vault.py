@@ -2,6 +2,7 @@
 
 import contextlib
 import http.client
+import itertools
 import shutil
 import subprocess
 import threading
@@ -16,10 +17,12 @@ from dev.stage.clients.move_command import Mover
 from dev.stage.clients.openbao import Endpoint, send
 from dev.stage.services import vault_program
 from dev.stage.services.vault_release import THRESHOLD, VaultRelease
+from dev.stage.waiting import until
 
 # What a network plugin does for the copy's policy, as far as the copy's check sees it.
 BLOCK = ["ipproto", "tcp", "dport", "8299", "prohibit"]
 PERIOD_SECONDS = 0.02
+LOGINS_A_SECOND, LOGIN_THREADS = 20, 4
 
 
 def lacks(*versions: str) -> str:
@@ -119,3 +122,69 @@ class StubbornWriter(threading.Thread):
         if status != 200:
             raise AssertionError(f"kv/stubborn: {status} {listed}")
         return sorted({*self.at_old, *self.at_new} - {int(key) for key in listed["data"]["keys"]})
+
+
+class BusyClients:
+    """Applications that know only the old address and the old CA. They log in 20 times a second, and write.
+
+    Each one uses its last token again when it has got the next, so a lost login shows as well as a lost write.
+    """
+
+    def __init__(self, release: VaultRelease, token_seconds: int = 60) -> None:
+        release.enable_store()
+        release.ask("PUT", "sys/policies/acl/busy", {"policy": 'path "kv/busy/*" { capabilities = ["create"] }'})
+        release.ask("POST", "sys/auth/busy", {"type": "approle"})
+        role = {"token_policies": "busy", "token_ttl": token_seconds, "bind_secret_id": False, "token_bound_cidrs": "0.0.0.0/0"}
+        release.ask("POST", "auth/busy/role/app", role)
+        self._login = {"role_id": release.ask("GET", "auth/busy/role/app/role-id")["data"]["role_id"]}
+        self._address, self._token, self._token_seconds = release.service(), release.token(), token_seconds
+        self._stopping, self._numbers = threading.Event(), itertools.count()
+        self._threads = [threading.Thread(target=self._run, daemon=True) for _ in range(LOGIN_THREADS)]
+        self.written: dict[int, float] = {}  # when each write was acknowledged
+        self.logins: list[float] = []
+        self.lost_logins = 0
+
+    def _run(self) -> None:
+        last, due = ("", 0.0), time.monotonic()
+        while not self._stopping.wait(max(0.0, due - time.monotonic())):
+            began = time.monotonic()
+            due = max(due, began - 1) + LOGIN_THREADS / LOGINS_A_SECOND
+            status, answer = self._address.call("POST", "auth/busy/login", self._login, None, 2)
+            if status != 200:
+                continue
+            self.logins.append(time.monotonic())
+            (token, asked_at), last = last, (answer["auth"]["client_token"], began)
+            number = next(self._numbers)
+            status = self._address.call("PUT", f"kv/busy/{number}", {"value": "x"}, token or last[0], 2)[0]
+            if status == 204:
+                self.written[number] = time.monotonic()
+            self.lost_logins += status == 403 and time.monotonic() - asked_at < self._token_seconds - 1
+
+    def __enter__(self) -> "BusyClients":
+        for thread in self._threads:
+            thread.start()
+        return self
+
+    def __exit__(self, *_error: object) -> None:
+        self._stopping.set()
+        for thread in self._threads:
+            thread.join(10)
+
+    def await_expiry(self) -> None:
+        """Until tokens end as fast as they are made."""
+        until("the first tokens to end", lambda: self.logins and time.monotonic() > self.logins[0] + self._token_seconds, 120)
+
+    def await_service(self, seconds: float = 60) -> None:
+        now = time.monotonic()
+        until("a write at the old address", lambda: max(list(self.written.values())) > now, seconds)
+
+    def gap(self) -> float:
+        """The longest time without an acknowledged write."""
+        times = sorted(self.written.values())
+        return max(later - earlier for earlier, later in itertools.pairwise(times))
+
+    def lost(self) -> int:
+        status, listed = self._address.call("GET", "kv/busy?list=true", None, self._token, 30)
+        if status != 200:
+            raise AssertionError(f"kv/busy: {status} {listed}")
+        return len(set(self.written) - {int(key) for key in listed["data"]["keys"]}) + self.lost_logins

@@ -119,6 +119,15 @@ class Mover:
                     return kills, ended
         raise AssertionError("The command makes new changes for ever")
 
+    def fail_each_call(self, *words: str) -> tuple[int, Ended]:
+        """Each call of kubectl fails once. Gives their number, and the end of the run that got through."""
+        with tempfile.NamedTemporaryFile("r") as seen:
+            for _ in range(12):
+                ended = self.run("--yes", *words, KUBECTL=f"{KUBECTL}_fails", FAIL_SEEN=seen.name)
+                if ended.returncode == 0:
+                    break
+            return len(seen.readlines()), ended
+
     @contextlib.contextmanager
     def at_a_terminal(self, *words: str, quiet: bool = False) -> Iterator[Terminal]:
         """Once token and keys are typed."""

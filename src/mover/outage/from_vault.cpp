@@ -200,6 +200,9 @@ async::Task<Result<Done>> restore_snapshot(Outage& outage) {
     if (*restored) {
       break;
     }
+    if (!is_on_offer(outage.tools, kFinalSnapshot)) {
+      co_return make_error(ErrorKind::Conflict, "A Vault server answers again.");
+    }
     const bool begun = was_fetched(outage.tools);
     done = co_await pause_until(
         outage,

@@ -7,6 +7,7 @@ import sys
 import tempfile
 import unittest
 
+from dev.sandbox import world
 from dev.stage.clients import api, from_vault, move_command
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.openbao import Endpoint
@@ -27,8 +28,9 @@ class VaultStory(live_story.LiveStory):
         self.vault = Cluster(self.namespace, "bao")
         self.enterContext(from_vault.enforced_policies())
 
-    def release(self, **how):
-        self.old = VaultRelease(f"{self.namespace}-old", **{"tls": True, **how}).create()
+    def release(self, beside=False, **how):
+        """`beside`: in the new cluster's namespace, where its Services can be kept as they are."""
+        self.old = VaultRelease(self.namespace if beside else f"{self.namespace}-old", **{"tls": True, **how}).create()
         self.addCleanup(self.old.stop)
         self.kept = vault_data.fill(self.old.leader_endpoint(), self.old.token())
         return self.old
@@ -55,6 +57,11 @@ class VaultStory(live_story.LiveStory):
         self.assertNotIn("restoreFrom", self.vault.object()["spec"])
         self.assertEqual([one["metadata"]["name"] for one in api.items("OpenBaoCluster", self.namespace)], ["bao"])
         self.assertFalse(self.vault.secret("-root-token"))
+        self.assert_no_rights()
+
+    def assert_no_rights(self):
+        for namespace in {self.namespace, self.old.namespace}:
+            self.assertEqual([kind for kind in ("ServiceAccount", "Role", "RoleBinding") if api.get(kind, namespace, "vault-mover")], [])
 
     def assert_vault_serves(self):
         self.assertEqual(self.kept.prove(self.old.leader_endpoint()), [])
@@ -71,7 +78,7 @@ class VaultStory(live_story.LiveStory):
             self.assert_moved(ended)
             until("a write to the new cluster", lambda: writer.at_new)
         self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
-        print(f"from the freeze to the first write: {writer.gap():.1f} s; {len(writer.at_old)} writes before, none lost")
+        print(f"from the last old write to the first new one: {writer.gap():.1f} s; {len(writer.at_old)} writes before, none lost")
         return ended
 
 
@@ -102,13 +109,10 @@ class Switch(VaultStory):
             status, answer = new.call("POST", "sys/rotate/recovery/update", body, old.token())
         self.assertTrue(answer.get("data", answer)["complete"], answer)
 
-        # Neither the rotated keys nor a token of the new cluster would open Vault.
+        # The rotated keys would not open Vault.
         other = self.person()
         other.keys = [*answer.get("data", answer)["keys_base64"], old.keys[0]]
         self.assertIn("do not unseal the old servers", other.run("--back", "--yes").stdout)
-        other = self.person()
-        other.token = new.call("POST", "auth/token/create", {}, old.token())[1]["auth"]["client_token"]
-        self.assertIn("Vault does not know it", other.run("--back", "--yes").stdout)
         self.assert_new_serves()
 
         asked = mover.run("--back")
@@ -138,7 +142,7 @@ class Switch(VaultStory):
         api.create({"kind": "Namespace", "metadata": {"name": f"{self.namespace}-keys"}})
         self.release(key_store=KeyStore(f"{self.namespace}-keys"))
         mover = self.person("--kms-cidrs=10.0.0.0/8")
-        mover.kill_after("mover freeze")
+        mover.kill_after("mover drive")
         self.assertEqual(mover.run("--back", "--yes").returncode, 0)
         self.assert_vault_serves()
         self.move_under_a_writer(mover)
@@ -148,17 +152,18 @@ class Switch(VaultStory):
         self.assertIn("there is nothing to go back to", mover.run("--back", "--yes").stdout)
         self.assert_new_serves()
 
-    def test_tokens_that_expire_all_the_time(self):
-        old = self.release()
+    def test_a_busy_vault_and_a_slow_kubectl(self):
+        old = self.release(beside=True, replicas=3)
         mover = self.person()
-        mover.kill_after('"wait":true')
-        status = mover.other("status", "bao", f"--namespace={self.namespace}")
-        self.assertIn("run it again: kubectl baokeeper move vault", status)
-        leader = old.leader_endpoint()
-        for number in range(450):  # five a second, from now until after the freeze
-            wish = {"ttl": f"{5 + number // 5}s", "policies": ["default"]}
-            self.assertEqual(leader.call("POST", "auth/token/create", wish, old.token())[0], 200)
-        self.move_under_a_writer(mover)
+        with from_vault.BusyClients(old, token_seconds=30) as clients:
+            mover.kill_after('"wait":true')
+            status = mover.other("status", "bao", f"--namespace={self.namespace}")
+            self.assertIn("run it again: kubectl baokeeper move vault", status)
+            clients.await_expiry()
+            self.assert_moved(mover.run("--yes", KUBECTL_SECONDS="0.5"))
+            clients.await_service()
+        self.assertEqual(clients.lost(), 0)
+        print(f"without service at the old address: {clients.gap():.1f} s; {len(clients.logins)} logins")
         until("the end of RootTokenStored", lambda: "RootTokenStored" not in str(self.vault.status()), 20)
         self.assertIn("next: nothing to do.", mover.other("status", "bao", f"--namespace={self.namespace}"))
 
@@ -171,6 +176,7 @@ class Switch(VaultStory):
 
     def test_an_address(self):
         old = self.release()
+        old.ask("PUT", f"{QUOTAS}/everybody", {"rate": 5000})
         ca = self.enterContext(tempfile.NamedTemporaryFile("w"))
         print(old.ca(), file=ca, flush=True)
         mover = self.person(f"--ca-file={ca.name}", by_address=True)
@@ -189,6 +195,12 @@ class Switch(VaultStory):
         self.assert_new_serves()
         self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "late"), "after the first snapshot")
+        self.assertEqual(self.quotas(self.vault), {"everybody": 5000})
+        # A token of the new cluster could not take the freeze back.
+        other = self.person(f"--ca-file={ca.name}", by_address=True)
+        other.token = self.vault.leader_endpoint().call("POST", "auth/token/create", {}, old.token())[1]["auth"]["client_token"]
+        self.assertIn("Vault does not know it", other.run("--back", "--yes").stdout)
+        self.assert_new_serves()
 
 
 class WithTraps(VaultStory):
@@ -268,6 +280,16 @@ class Refusals(VaultStory):
         self.assertEqual(move_command.objects(self.namespace, old.namespace), before)
         self.assert_vault_serves()
 
+    def test_a_busy_vault_at_an_address_is_not_frozen(self):
+        old = self.release(tls=False)
+        with from_vault.BusyClients(old, token_seconds=5) as clients:
+            clients.await_expiry()
+            ended = self.person(by_address=True).run("--yes")
+        self.assertEqual(ended.returncode, 1)
+        self.assertIn("tokens have ended within", ended.stdout)
+        self.assertNotIn("turns its clients away", ended.stdout)
+        self.assert_vault_serves()
+
     def test_no_restore_while_vault_answers(self):
         self.release(tls=False)
         mover = self.person(by_address=True)
@@ -295,19 +317,77 @@ class NotShutIn(live_story.LiveStory):
         old.enable_store()
 
 
+class WithoutThePlugin(VaultStory):
+    """The command is killed as soon as the mover pod has its order. One side serves again by itself."""
+
+    def kill_at_the_outage(self, **how):
+        old = self.release(beside=True, **how)
+        self.mover = self.person()
+        self.clients = self.enterContext(from_vault.BusyClients(old))
+        self.first = {pod["metadata"]["uid"] for pod in old.pods()}
+        return old
+
+    def await_the_end(self):
+        until("the mover pod to give up its rights", lambda: not api.get("RoleBinding", self.namespace, "vault-mover"), 150)
+        self.clients.await_service()
+        self.assertEqual(self.clients.lost(), 0)
+        print(f"without service at the old address: {self.clients.gap():.1f} s")
+
+    def test_the_new_cluster_serves(self):
+        old = self.kill_at_the_outage(replicas=3)
+        self.mover.kill_after("mover drive")
+        self.await_the_end()
+        self.assertEqual(old.pods(), [])
+        self.assert_moved(self.mover.run("--yes"))
+
+    def test_vault_serves_by_a_majority_where_the_restore_does_not_begin(self):
+        old = self.kill_at_the_outage(replicas=3)
+        self.mover.kill_after("mover drive")
+        with world.without_operator():
+            until("Vault to be off", lambda: not old.pods())
+            # Its first server cannot come back.
+            api.merge("PersistentVolumeClaim", self.namespace, "data-vault-0", {"metadata": {"finalizers": ["example.com/held"]}})
+            api.delete("PersistentVolumeClaim", self.namespace, "data-vault-0")
+            self.clients.await_service(120)
+        self.await_the_end()
+        self.assertFalse(self.vault.status().get("initialized"))
+        self.assertEqual(self.kept.prove(old.leader_endpoint()), [])
+
+    def test_vault_serves_where_the_new_cluster_is_deleted(self):
+        old = self.kill_at_the_outage()
+        self.mover.kill_after("mover drive")
+        until("Vault to be off", lambda: not old.pods(), every=0.05)
+        self.vault.delete()
+        self.await_the_end()
+        self.assert_vault_serves()
+        self.assertEqual(self.mover.run("--back", "--yes").returncode, 0)
+        self.assert_no_rights()
+
+    def test_each_call_of_kubectl_fails_in_turn(self):
+        self.kill_at_the_outage(storage="file")  # which has both outages
+        failures, ended = self.mover.fail_each_call()
+        self.assertGreater(failures, 80)
+        self.assert_moved(ended)
+        self.await_the_end()
+        failures, ended = self.mover.fail_each_call("--back")
+        self.assertEqual(ended.returncode, 0)
+        self.assert_vault_serves()
+
+
 class Interruptions(VaultStory):
-    # After these calls of kubectl: in the rehearsal, with the empty server, frozen and sealed, stopping, stopped.
-    BEFORE_RESTORE = ('"kind":"OpenBaoRestore"', '"wait":true', "mover freeze", '"replicas":0', "mover await-stop")
+    # After these calls of kubectl: in the rehearsal, with the empty server, with the reader, with the rights.
+    BEFORE_OUTAGE = ('"kind":"OpenBaoRestore"', '"wait":true', "RAFT_STORE", "create token")
 
     def test_each_is_taken_back(self):
         old = self.release()
         before = move_command.objects(self.namespace, old.namespace)
         mover = self.person()
-        for moment in (*self.BEFORE_RESTORE, '"wait":false'):
+        for moment in (*self.BEFORE_OUTAGE, "mover drive", "mover compare(?!.*rehearsal.:true)"):
             with self.subTest(moment):
                 mover.kill_after(moment)
                 self.assertEqual(mover.run("--back", "--yes").returncode, 0)
                 self.assert_vault_serves()
+                self.assert_no_rights()
                 self.assertEqual(api.items("OpenBaoCluster", self.namespace), [])
                 after = move_command.objects(old.namespace)
                 self.assertEqual(after, {name: one for name, one in before.items() if old.namespace in name})
@@ -316,53 +396,38 @@ class Interruptions(VaultStory):
         old = self.release()
         mover = self.person()
         with from_vault.StubbornWriter(old, self.vault) as writer:
-            for moment in self.BEFORE_RESTORE:
-                mover.kill_after(moment)
-            # A person starts Vault by hand, and it is written to. That must arrive, too.
-            old.start()
-            old.ask("DELETE", f"{QUOTAS}/baokeeper-move")
-            old.ask("PUT", "kv/between", {"value": "two runs"})
-            for moment in ('"wait":false', "mover compare", '"restoreFrom":null'):
+            for moment in (*self.BEFORE_OUTAGE, "mover drive", "mover compare", '"restoreFrom":null'):
                 mover.kill_after(moment)
             self.assert_moved(mover.run("--yes"))
         self.assertEqual(writer.lost(self.vault.leader_endpoint()), [])
-        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "between"), "two runs")
-        self.assertEqual(self.quotas(self.vault), {})
 
-    def test_a_step_that_outlives_the_command_does_not_disturb_the_next(self):
+    def test_a_freeze_that_outlives_the_command_is_called_off(self):
         old = self.release(tls=False)
         mover = self.person(by_address=True)
         with mover.at_a_terminal("--yes") as terminal:
             terminal.until("Stop every Vault server now")
-            until("the watch", lambda: subprocess.run(["pgrep", "-f", "^/baokeeper mover await-stop"]).returncode == 0)
         self.assertEqual(mover.run("--back", "--yes").returncode, 0)
-        self.assertEqual(subprocess.run(["pgrep", "-f", "mover await-stop"]).returncode, 1)
+        self.assertEqual(subprocess.run(["pgrep", "-f", "mover drive"]).returncode, 1)
         self.assert_vault_serves()
         self.assertEqual(old.leader_endpoint().health()[0], 200)
 
-    def test_the_pod_or_the_cluster_is_deleted_while_vault_is_off(self):
+    def test_the_mover_pod_is_lost_while_vault_is_off(self):
         old = self.release()
-        mover = self.person()
-        for lost in ("pod", "cluster"):
-            with mover.at_a_terminal("--yes") as terminal:
-                terminal.until("Vault is stopped")
-                if lost == "pod":
-                    api.delete("Pod", old.namespace, "vault-mover", grace=0)
-                else:
-                    self.vault.delete()
-                self.assertEqual(terminal.end(), 1)
-            said = " ".join(terminal.shown.split())
-            if lost == "cluster":
-                self.assertIn("Vault is off, so nobody is served", said)
-                self.assertNotIn("To go on", said)
-                self.assertEqual(mover.run("--back", "--yes").returncode, 0)
-            self.assert_vault_serves()
+        with from_vault.StubbornWriter(old, self.vault) as writer, self.person().at_a_terminal("--yes") as terminal:
+            terminal.until("does the rest")
+            with world.without_operator():
+                until("Vault to be off", lambda: not old.pods(), every=0.05)
+                api.delete("Pod", old.namespace, "vault-mover", grace=0)
+            self.assertEqual(terminal.end(), 1)
+        self.assertIn("The switch did not happen", " ".join(terminal.shown.split()))
+        self.assert_vault_serves()
+        self.assertEqual(writer.lost(old.leader_endpoint()), [])
 
     def test_a_second_run_takes_over(self):
         self.release()
         with self.person().at_a_terminal() as first:
             first.agree()
-            first.until("turns its clients away")
+            first.until("Vault is stopped")
             self.assert_moved(self.person().run("--yes"))
             first.agree()
             self.assertNotEqual(first.end(), 0)
@@ -372,14 +437,13 @@ class Interruptions(VaultStory):
     def test_vault_is_started_while_the_restore_waits(self):
         old = self.release()
         mover = self.person()
-        mover.kill_after("mover await-stop")
-        until("Vault to be off", lambda: not old.pods())
-        old.start()
-        old.ask("DELETE", f"{QUOTAS}/baokeeper-move")
-        old.ask("PUT", "sys/mounts/kv", {"type": "kv"})
-        old.ask("PUT", "kv/later", {"value": "than the snapshot"})
-        self.vault.change(restoreFrom={"wait": False})
-        self.vault.wait_condition("Degraded", "RestoreFromFailed", "True")
+        mover.kill_after("mover drive")
+        with world.without_operator():
+            until("the restore to be released", lambda: not self.vault.object()["spec"]["restoreFrom"]["wait"])
+            old.start()
+            old.ask("PUT", "sys/mounts/kv", {"type": "kv"})
+            old.ask("PUT", "kv/later", {"value": "than the snapshot"})
+            until("the mover pod to give up", lambda: not api.get("RoleBinding", old.namespace, "vault-mover"))
         self.assertFalse(self.vault.status().get("initialized"))
         self.assert_moved(mover.run("--yes"))
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "later"), "than the snapshot")
