@@ -31,6 +31,7 @@ ORDER = [
     "restore",
     "data",
     "from-bucket",
+    "switch",
     "memory",
     "handover",
     "worst-day",

@@ -14,6 +14,7 @@
 #include "registry/challenge.hpp"
 #include "registry/signature.hpp"
 #include "unit/snapshot/archive.hpp"
+#include "unit/snapshot/bolt.hpp"
 
 #include "baokeeper/api/one_secret/exchange.hpp"
 #include "baokeeper/pki/chain.hpp"
@@ -146,6 +147,15 @@ void graft_entries(std::string_view state) {
   }
 }
 
+void raft_store(std::string_view bytes) {
+  const std::string file(bytes);
+  snapshot::StoreSnapshot store(snapshot::bolt::reader_of(file));
+  if (const auto archive = snapshot::bolt::whole(store)) {
+    snapshot::Surveyor surveyor;
+    (void)surveyor.feed(*archive);
+  }
+}
+
 Seeds storage_entries() {
   return {
       "\x08\x0a\x03k/a\x12\x01v\x0b\x0a\x06"
@@ -237,6 +247,7 @@ Targets store_targets() {
       {"snapshot", "", check_snapshot, snapshots},
       {"snapshot_archive", "", check_archive, archives},
       {"snapshot_entries", "", graft_entries, storage_entries},
+      {"raft_store", "", raft_store, [] { return Seeds{snapshot::bolt::file()}; }},
       {"secret_exchange", "", secret_exchange, secret_messages},
       {"snapshot_manifest", "parse_manifest", manifest},
       {"object_key",

@@ -2,9 +2,10 @@
 
 import hashlib
 import sys
+import time
 
 from dev.sandbox.volumes import CLAIMS
-from dev.stage.cases.switch_story import ISSUER, SwitchStory, wrong_key
+from dev.stage.cases.switch_story import ISSUER, LAST_QUESTION, SwitchStory, wrong_key
 from dev.stage.clients import api, plugin, secrecy
 from dev.stage.clients.cluster import VERSION
 from dev.stage.clients.move_command import QUESTION
@@ -14,8 +15,7 @@ from dev.stage.waiting import stays, until
 from test.live.live_story import LiveStory, main
 
 WITH_PEBBLEDB = "2.7.2"
-PREPARED, STOPPED = r'apply .*"kind":"StatefulSet"', r"patch statefulset openbao "
-MIGRATED, STARTED = r"storage_destination \"raft\"", r": > \S*baokeeper-raft\.start"
+PREPARED, GRANTED, BEGUN = r'apply .*"kind":"StatefulSet"', "create token", "mover drive"
 CREATED = r'apply .*"kind":"OpenBaoCluster"(?!.*move\.json)'
 
 
@@ -70,7 +70,7 @@ class Files(LiveStory, SwitchStory):
         self.ask_old("PUT", "team/identity/oidc/config", {"issuer": f"{ISSUER}:8443"})
         keys, pod = mover.keys, self.old_pod()
         mover.keys = [*keys[:-1], wrong_key(keys[-1])]
-        self.assertIn("The old server was not touched", self.ends(1, "--yes"))
+        self.assertIn("The old server serves", self.ends(1, "--yes"))
         self.assert_as_before()
         self.assertEqual(self.old_pod(), pod)
         mover.keys = keys
@@ -88,14 +88,27 @@ class Files(LiveStory, SwitchStory):
         self.assertGreater(kills, 25)
         self.assert_moved()
 
+    def test_clients_are_served_again_without_the_plugin(self) -> None:
+        mover = self.begin(Standalone(self.home).create())
+        with self.writing() as writer:
+            began = time.monotonic()
+            mover.kill_after(BEGUN)
+            until("the old pod to be gone", lambda: not self.old.pods())
+            now = time.monotonic()
+            until("writes at the old address", lambda: writer.writes_since(now) >= 10, 60)
+            print(f"  time without service: {writer.gap_since(began)[0]:.1f} s", flush=True)
+            self.ends(0, "--yes")
+            writer.go_to(self.vault)
+        self.assert_moved()
+
     def test_it_goes_back_from_each_phase(self) -> None:
         mover = self.begin(Standalone(self.home).create())
-        for pattern in (PREPARED, STOPPED, MIGRATED, STARTED):
+        for pattern in (PREPARED, GRANTED, BEGUN):
             mover.kill_after(pattern)
             self.ends(0, "--back", "--yes")
             self.assert_as_before()
 
-        mover.kill_after(STOPPED)
+        mover.kill_after(BEGUN)
         until("the old pod to be gone", lambda: not self.old.pods())
         files = self.old_files()
         mover.kill_after(CREATED)
@@ -126,8 +139,8 @@ class Files(LiveStory, SwitchStory):
         self.ends(0, "--back", "--yes")
         self.assertEqual(self.old.read(self.old.service(), "meanwhile"), "first")
 
-        mover.kill_after(MIGRATED)  # this copy has served nobody, so the next run makes another
-        write_to_the_old_server("second")
+        mover.kill_after(GRANTED)  # nothing was copied yet
+        self.assertTrue(self.old.write(self.old.service(), "meanwhile", "second"))
         self.ends(0, "--yes")
         self.assert_moved()
         self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "meanwhile"), "second")
@@ -135,7 +148,7 @@ class Files(LiveStory, SwitchStory):
     def test_a_helm_upgrade_starts_no_old_server(self) -> None:
         mover = self.begin(Standalone(self.home, "static").create())
         with self.writing(), mover.at_a_terminal() as terminal:
-            while "Do all clients use the new address" not in " ".join(terminal.until(QUESTION).split()):
+            while LAST_QUESTION not in " ".join(terminal.until(QUESTION).split()):
                 terminal.type("yes")
             self.assertNotIn("WHEN YOU ARE CONTENT", terminal.shown)
             api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 1}})
@@ -178,7 +191,7 @@ class Files(LiveStory, SwitchStory):
         api.merge("ConfigMap", self.home, "openbao-config", {"data": {CONFIG_FILE: config + "disable_clustering = true\n"}})
         self.before = self.objects()
         with self.writing():
-            self.assertIn("the old server serves again with all its data", self.ends(1, "--yes"))
+            self.assertIn("The old server serves, with all its data", self.ends(1, "--yes"))
         self.assert_as_before()
 
 
