@@ -19,7 +19,7 @@ reasons:
   TLSCertificateExpired:
     under: [Degraded=True, TLSReady=False]
     means: &TLSCertificateExpired Your certificate has expired, expires within 30 days, or lacks names that clients use.
-    do: &TLSCertificateExpired-do Update Secret `NAME-tls-server`. Servers load it within a minute.
+    do: &TLSCertificateExpired-do Update the Secret that the message names, `NAME-tls-server` or that of `spec.tls.publicSecretName`. Servers load it within a minute.
   TLSCertificateExpiring:
     under: [Degraded=True, Event]
     means: *TLSCertificateExpired

@@ -3,6 +3,7 @@
 // files. Those objects are not watched, so they are read at an edit and at a resync.
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../tls/external_certificates.hpp"
 #include "live_set.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
@@ -113,6 +114,14 @@ void report_references(Pass& pass, const ReferencesMemory& known) {
     pass.problem(kNotUsable,
                  "The certificate in the Secret of spec.tls.publicSecretName has expired, so "
                  "clients refuse it. Renew it; the servers load the new one by themselves.");
+  } else if (known.certificate_ends &&
+             *known.certificate_ends - pass.services.clock.wall_now() < kRenewalNotice) {
+    pass.problem(
+        "TLSCertificateExpiring",
+        fmt::format("tls.crt of Secret {} expires at {}. Put a new one there before; the operator "
+                    "does not renew the certificate of spec.tls.publicSecretName.",
+                    text_at(pass.cluster.spec, schema::kSpec.tls.publicSecretName),
+                    format_rfc3339(*known.certificate_ends)));
   }
 }
 

@@ -14,9 +14,6 @@
 namespace baokeeper::workload {
 namespace {
 
-/// How long before its end a person is told of a certificate that they have to renew.
-constexpr std::chrono::hours kRenewalNotice{24 * 30};
-
 struct Found {
   std::string chain;  // tls.crt
   std::string authority;

@@ -177,7 +177,7 @@ std::string put_object(World& world, std::istringstream& arguments) {
 }
 
 /// put-certificate ConfigMap|Secret NAME: a new CA under ca.crt; a Secret also gets a certificate
-/// of that CA for bao.example.com.
+/// of that CA for bao.example.com, which lasts for 32 days.
 std::string put_certificate(World& world, std::istringstream& arguments) {
   std::string kind;
   std::string name;
@@ -187,7 +187,7 @@ std::string put_certificate(World& world, std::istringstream& arguments) {
   kube::Object data{{"ca.crt", ca.certificate_pem}};
   if (kind == "Secret") {
     const auto pair = pki::issue_server_certificate(
-                          ca, {{"bao.example.com"}, {}}, name, now, std::chrono::hours{48})
+                          ca, {{"bao.example.com"}, {}}, name, now, std::chrono::days{32})
                           .value();
     data = {{"ca.crt", base64_encode(ca.certificate_pem)},
             {"tls.crt", base64_encode(pair.certificate_pem)},
