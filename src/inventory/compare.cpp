@@ -82,7 +82,8 @@ Grade grade_of_change(std::string_view name,
       std::strtoll(is.c_str(), nullptr, 10) > std::strtoll(was.c_str(), nullptr, 10)) {
     return of_use;
   }
-  const bool may_be_edit = name != fact::kKeyVersion && std::ranges::count(kNeverEdited, name) == 0;
+  const bool may_be_edit = name != fact::kVersion && name != fact::kKeyVersion &&
+                           std::ranges::count(kNeverEdited, name) == 0;
   return live && may_be_edit ? Grade::Changed : Grade::Lost;
 }
 
@@ -301,7 +302,7 @@ class Comparison {
     const bool exact = before.counted_all && after.counted_all;
     if (exact && before.count != after.count && (passing || before.below || after.below)) {
       const bool fewer = after.count < before.count;
-      const Grade of_fewer = passing || given_.live ? Grade::Changed : Grade::Lost;
+      const Grade of_fewer = passing ? Grade::Changed : Grade::Lost;
       const Grade of_more = passing || given_.live ? Grade::Expected : Grade::Changed;
       const auto* why = fewer ? ". Some may have expired or been revoked in between"
                               : ". Some were made in between";

@@ -146,12 +146,14 @@ async::Task<Tree> Reader::walk(std::string folder,
     for (std::size_t index = 0; index < next.size(); ++index) {
       add_listing(tree, waiting, next[index], replies[index]);
     }
-    cut_names(tree, most_names);
+    if (tree.names.size() / 2 >= most_names) {  // sorting after each round would take minutes
+      cut_names(tree, most_names);
+    }
   }
   if (!waiting.empty()) {
     tree.below = tree.below ? std::min(*tree.below, *waiting.begin()) : *waiting.begin();
-    cut_names(tree, most_names);
   }
+  cut_names(tree, most_names);
   tree.counted_all = waiting.empty() && tree.unread.empty();
   co_return tree;
 }

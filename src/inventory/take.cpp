@@ -12,12 +12,15 @@ namespace baokeeper::inventory {
 namespace {
 
 constexpr std::size_t kFewestReads = 50;
+/// Answers are much larger than the facts that are kept of them.
+constexpr std::size_t kAnswersAtOnce = 512;
 
 /// What the tasks of one inventory share.
 struct Taking {
   Reader& reader;
   Bounds bounds;
   Inventory inventory{};
+  std::size_t names_left = bounds.names_of_all_parts;
 };
 
 /// One part that is to be read.
@@ -101,10 +104,19 @@ void keep_reply(Part& part, const Errand& errand, const Reply& reply, std::size_
   }
 }
 
+/// Leaves the part as many names as the inventory has room for.
+void keep_within(Part& part, std::size_t& names_left) {
+  if (part.items.size() > names_left) {
+    const auto first = std::next(part.items.begin(), static_cast<std::ptrdiff_t>(names_left));
+    part.below = part.below ? std::min(*part.below, first->first) : first->first;
+    part.items.erase(first, part.items.end());
+  }
+  names_left -= part.items.size();
+}
+
 /// Reads the first items one by one.
 async::Task<void> add_details(Reader& reader, Part& part, std::string folder, Errand errand) {
   std::vector<std::string> names;
-  std::vector<std::string> paths;
   for (const auto& [name, facts] : part.items) {
     if (names.size() == errand.reads) {
       part.detailed = std::ssize(names);
@@ -112,19 +124,24 @@ async::Task<void> add_details(Reader& reader, Part& part, std::string folder, Er
     }
     if (facts.empty()) {
       names.push_back(name);
-      paths.push_back(folder + escaped(name));
     }
   }
-  const auto replies = co_await reader.get_all(std::move(paths));
-  for (std::size_t index = 0; index < names.size(); ++index) {
-    const Reply& reply = replies[index];
-    if (reply.ok()) {
-      part.items[names[index]] = errand.source.facts(reply.data());
-    } else if (is_absent(reply)) {  // deleted since it was listed
-      part.items.erase(names[index]);
-      --part.count;
-    } else {
-      part.items[names[index]][fact::kUnread] = why_unread(reply);
+  for (std::size_t done = 0; done < names.size();) {
+    std::vector<std::string> paths;
+    while (paths.size() < kAnswersAtOnce && done + paths.size() < names.size()) {
+      paths.push_back(folder + escaped(names[done + paths.size()]));
+    }
+    const auto replies = co_await reader.get_all(std::move(paths));
+    for (const Reply& reply : replies) {
+      const std::string& name = names[done++];
+      if (reply.ok()) {
+        part.items[name] = errand.source.facts(reply.data());
+      } else if (is_absent(reply)) {  // deleted since it was listed
+        part.items.erase(name);
+        --part.count;
+      } else {
+        part.items[name][fact::kUnread] = why_unread(reply);
+      }
     }
   }
 }
@@ -144,6 +161,7 @@ async::Task<void> take_part(Taking& taking, Errand errand) {
     const Reply reply = co_await taking.reader.get(asked);
     keep_reply(part, errand, reply, taking.bounds.names);
   }
+  keep_within(part, taking.names_left);
   if (source.facts != nullptr && (source.shape == List || source.shape == Tree)) {
     std::string folder = source.shape == Tree ? path : path + "/";
     if (!source.item_path.empty()) {

@@ -37,8 +37,8 @@ struct Excuse {
 };
 
 struct Circumstances {
-  /// The source served clients between the first inventory and the copy, so additions, edits and
-  /// other counts are no loss. What is missing still is one.
+  /// The source served clients between the first inventory and the copy, so additions and edits are
+  /// no loss. What is missing still is one, and so is a lower count or version.
   bool live = false;
   std::vector<Excuse> excuses{};
 };

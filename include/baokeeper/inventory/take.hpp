@@ -6,6 +6,7 @@
 #include "baokeeper/inventory/inventory.hpp"
 #include "baokeeper/inventory/reader.hpp"
 
+#include <limits>
 #include <string>
 #include <vector>
 
@@ -22,6 +23,8 @@ struct Bounds {
   std::size_t reads = 1000;
   /// Where a namespace has many mounts, each gets its share of this in place of `reads`.
   std::size_t reads_of_all_mounts = 20000;
+  /// Unlike the others, this is for all parts together.
+  std::size_t names_of_all_parts = std::numeric_limits<std::size_t>::max();
 };
 
 async::Task<Inventory> take(Reader& reader, Bounds bounds);

@@ -78,9 +78,13 @@ std::vector<Finding> findings_of(const std::vector<inventory::Difference>& diffe
         flag_at(order, {"live"})) {
       finding.words += " A client may have deleted that after the inventory was taken.";
       finding.skip = "deleted:" + (difference.place.empty() ? "identity/" : difference.place);
-      if (std::ranges::count(skipped, finding.skip) > 0) {
-        finding.grade = Finding::Grade::Warning;
-      }
+    } else if (difference.grade == Of::Unknown && difference.kind != inventory::Kind::Tokens &&
+               difference.kind != inventory::Kind::Leases) {  // which come and go anyway
+      finding.grade = Finding::Grade::Blocks;
+      finding.skip = "unknown:" + (difference.place.empty() ? "sys/" : difference.place);
+    }
+    if (!finding.skip.empty() && std::ranges::count(skipped, finding.skip) > 0) {
+      finding.grade = Finding::Grade::Warning;
     }
     findings.push_back(std::move(finding));
   }

@@ -12,16 +12,21 @@
 namespace baokeeper::mover {
 namespace {
 
+/// A move reads everything, as far as two inventories and their JSON fit into the mover's 1 GiB.
+constexpr std::size_t kMostNames = 300'000;
+constexpr inventory::Bounds kBoundsOfMove{
+    kMostNames, kMostNames, std::numeric_limits<std::size_t>::max(), kMostNames};
+
 /// A stored policy is parsed only when a token that has it is used, and maybe by other rules.
 async::Task<std::vector<Finding>> try_policies(inventory::Reader& reader,
                                                const inventory::Part& policies,
                                                std::vector<std::string> skipped) {
-  const std::string scratch = fmt::format("sys/policies/acl/{}", kTrialPolicy);
+  const std::string scratch = fmt::format("sys/policies/acl/{}", kTrialName);
   std::vector<Finding> findings;
   int parsed = 0;
   for (const auto& item : policies.items) {
     const std::string& name = item.first;
-    if (item.second.contains(inventory::fact::kUnread) || name == kTrialPolicy) {
+    if (item.second.contains(inventory::fact::kUnread) || name == kTrialName) {
       continue;  // the comparison names it
     }
     Reply reply = co_await reader.get("sys/policies/acl/" + inventory::escaped(name));
@@ -69,7 +74,7 @@ StepResult take_inventory(Tools& tools, json::object order) {
   auto leader = co_await leader_among(servers_of(client.tools(), order));
   CO_RETURN_IF_ERROR(leader);
   inventory::Reader reader(tools.context, tools.clock, std::move(*leader));
-  const auto taken = co_await inventory::take(reader, inventory::Bounds());
+  const auto taken = co_await inventory::take(reader, kBoundsOfMove);
   json::object answer;
   answer["inventory"] = inventory::to_json(taken);
   co_return answer;
@@ -83,7 +88,7 @@ StepResult compare_inventory(Tools& tools, json::object order) {
   auto leader = co_await leader_among(servers_of(client.tools(), order));
   CO_RETURN_IF_ERROR(leader);
   inventory::Reader reader(tools.context, tools.clock, std::move(*leader));
-  const auto after = co_await inventory::take(reader, inventory::Bounds());
+  const auto after = co_await inventory::take(reader, kBoundsOfMove);
   auto findings = findings_of(inventory::compare(*before, after, circumstances_of(order)), order);
   // Without mounts nearly nothing was compared, and warnings alone would let the move go on.
   const inventory::Part* engines = before->find(inventory::Kind::Engines, "");
@@ -98,6 +103,9 @@ StepResult compare_inventory(Tools& tools, json::object order) {
     auto skipped = texts_in(array_at(order, {"skip"}));
     const auto tried = co_await try_policies(reader, *policies, std::move(skipped));
     findings.insert(findings.end(), tried.begin(), tried.end());
+  }
+  if (flag_at(order, {"rehearsal"})) {
+    findings.push_back(co_await try_writes(tools.clock, reader.server()));
   }
   json::object answer;
   answer["findings"] = to_json(findings);

@@ -111,7 +111,7 @@ async::Task<void> read_data(Reader& reader, const Wish& wish, VaultFacts& facts)
     }
     mounts.insert(mounts.end(), listed.begin(), listed.end());
   }
-  facts.needed = rights_to_move(mounts);
+  facts.needed = rights_to_move(mounts, wish);
   for (inventory::Mount& mount : mounts) {
     facts.mounts.push_back({std::move(mount)});
   }
@@ -167,8 +167,10 @@ StepResult check_vault(Tools& tools, json::object order) {
     co_return make_error(ErrorKind::Invalid,
                          "The manifest needs metadata.name, metadata.namespace and spec.version.");
   }
-  const vault_checks::Wish wish{
-      std::move(*cluster), texts_in(array_at(order, {"skip"})), flag_at(order, {"fileStorage"})};
+  const vault_checks::Wish wish{std::move(*cluster),
+                                texts_in(array_at(order, {"skip"})),
+                                flag_at(order, {"fileStorage"}),
+                                flag_at(order, {"freezes"})};
   WideClient client(tools);
   std::vector<Server> servers = servers_of(client.tools(), order);
   if (servers.empty()) {

@@ -192,33 +192,41 @@ void judge_mount(const MountFacts& facts, const Wish& wish, Verdict& verdict) {
   }
 }
 
-/// Vault's catalog travels in the snapshot, and may contradict what the new leader registers.
-void judge_catalog(const VaultFacts& facts, const Wish& wish, Verdict& verdict) {
+/// Vault's catalog travels in the snapshot, and OpenBao cannot decode its entries. With one of
+/// them, 2.6 enables no mount any more, and 2.7 never begins to lead.
+void judge_catalog(const VaultFacts& facts, Verdict& verdict) {
   const std::string check(servers::kPluginsMatch);
-  const std::string version = wish.cluster.version();
-  const servers::PluginChange change{
-      std::nullopt, api::plugin_set(wish.cluster, version), version, true};
-  if (!change.after.has_catalog_plugin()) {
-    return;
-  }
   if (!facts.catalog.ok()) {
     verdict.findings.push_back(
-        unknown(check, "spec.plugins fits Vault's catalog", inventory::why_unread(facts.catalog)));
+        unknown(check, "Vault's catalog has a plugin", inventory::why_unread(facts.catalog)));
     return;
   }
-  servers::PluginInventory known;
-  known.mounts.emplace();  // judge_mount() speaks of them
+  std::vector<std::string> named;
+  std::vector<std::string> commands;
   for (const auto& element : array_at(facts.catalog.data(), {"detailed"})) {
-    if (const auto* entry = element.if_object();
-        entry != nullptr && !flag_at(*entry, {"builtin"})) {
-      known.registered.push_back({std::string(text_at(*entry, {"type"})),
-                                  std::string(text_at(*entry, {"name"})),
-                                  std::string(text_at(*entry, {"version"}))});
+    const auto* entry = element.if_object();
+    if (entry == nullptr || flag_at(*entry, {"builtin"})) {
+      continue;
     }
+    const std::string_view type = text_at(*entry, {"type"});
+    const std::string_view name = text_at(*entry, {"name"});
+    const std::string version(text_at(*entry, {"version"}));
+    named.push_back(fmt::format("{} {}{}", type, name, version.empty() ? "" : " " + version));
+    commands.push_back(fmt::format("vault plugin deregister {}{} {}",
+                                   version.empty() ? "" : "-version=" + shell_word(version) + " ",
+                                   shell_word(type),
+                                   shell_word(name)));
   }
-  if (const auto found = servers::judge_plugins(change, known);
-      found.kind != servers::PluginVerdict::Kind::Fits) {
-    verdict.findings.push_back({Grade::Blocks, check, found.message, "", check});
+  if (!named.empty()) {
+    verdict.findings.push_back(
+        {Grade::Blocks,
+         check,
+         fmt::format(
+             "Vault's catalog has these plugins: {}. OpenBao cannot read such an entry, even an "
+             "unused one, and would not work with it. Deregister them, and name those that you "
+             "need in spec.plugins. Vault cannot start a plugin again while it is deregistered.",
+             fmt::join(named, ", ")),
+         fmt::format("{}", fmt::join(commands, " &&\n"))});
   }
 }
 
@@ -248,7 +256,7 @@ void judge_plugins(const VaultFacts& facts, const Wish& wish, Verdict& verdict) 
   verdict.pass(kMountsSupported,
                fmt::format("OpenBao {} has the plugin of every mount and database connection.",
                            wish.cluster.version()));
-  judge_catalog(facts, wish, verdict);
+  judge_catalog(facts, verdict);
 }
 
 }  // namespace baokeeper::mover::vault_checks

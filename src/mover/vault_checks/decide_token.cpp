@@ -1,5 +1,6 @@
 // Whether the token lasts through the move and may do all of it. It travels in the snapshot, and is
 // the operator's first way into the new cluster.
+#include "../inventory/steps.hpp"
 #include "judge.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -81,21 +82,21 @@ void judge_rights(const VaultFacts& facts, Verdict& verdict) {
         check, fmt::format("The token lacks rights at {}{}.", fmt::join(lacking, ", "), more)));
   }
   verdict.pass(check,
-               "The token may take the inventory and the snapshot, stop Vault, and make the "
+               "The token may take the inventory and the snapshot, write in the copy, and make the "
                "operator's login.");
 }
 
 }  // namespace
 
-std::vector<inventory::Right> rights_to_move(const std::vector<inventory::Mount>& mounts) {
+std::vector<inventory::Right> rights_to_move(const std::vector<inventory::Mount>& mounts,
+                                             const Wish& wish) {
   const std::vector<std::string> write{"create", "read", "update"};
   std::vector<inventory::Right> rights{
-      // To hold clients off, take the snapshot and stop.
       {"sys/storage/raft/snapshot", {"read"}},
-      {"sys/seal", {"update", "sudo"}},
-      {"sys/quotas/config", {"read", "update"}},
-      {"sys/quotas/rate-limit/*", {"create", "read", "update", "delete"}},
-      // For the operator's login and the trial of policies, and to disable what is left out.
+      {"sys/quotas/rate-limit/*", {"read"}},
+      // For the operator's login and the rehearsal's trials, and to disable what is left out.
+      {fmt::format("{}/*", kTrialName), write},
+      {fmt::format("auth/{}/*", kTrialName), write},
       {"sys/policies/acl/*", {"create", "update", "delete"}},
       {"sys/auth/*", {"update", "delete", "sudo"}},
       {"sys/mounts/*", {"update", "delete"}},
@@ -107,6 +108,10 @@ std::vector<inventory::Right> rights_to_move(const std::vector<inventory::Mount>
       {"sys/storage/raft/autopilot/configuration", {"read", "update"}},
       {"sys/plugins/catalog", {"read"}},
   };
+  if (wish.freezes) {
+    rights.push_back({"sys/quotas/config", {"read", "update"}});
+    rights.push_back({"sys/quotas/rate-limit/*", {"create", "update", "delete"}});
+  }
   const auto reading = inventory::rights_to_take(mounts);
   rights.insert(rights.end(), reading.begin(), reading.end());
   return rights;

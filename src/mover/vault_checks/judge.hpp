@@ -18,6 +18,7 @@ struct Wish {
   api::Cluster cluster;
   std::vector<std::string> skip{};
   bool file_storage = false;  // it is migrated to Raft first
+  bool freezes = false;       // quotas hold its clients off, because the move cannot stop it
 
   bool skips(std::string_view name) const;
 };
@@ -52,7 +53,8 @@ void judge_network(const VaultFacts& facts, const Wish& wish, Verdict& verdict);
 void judge_settings(const VaultFacts& facts, Verdict& verdict);
 
 /// All that the token needs in a Vault with these mounts, until the move is over.
-std::vector<inventory::Right> rights_to_move(const std::vector<inventory::Mount>& mounts);
+std::vector<inventory::Right> rights_to_move(const std::vector<inventory::Mount>& mounts,
+                                             const Wish& wish);
 /// The path whose capabilities stand for a right.
 std::string probe_path(const inventory::Right& right);
 

@@ -2,6 +2,7 @@
 
 import http.server
 import json
+import resource
 import sys
 import tempfile
 import threading
@@ -51,6 +52,34 @@ class ManyLeases(http.server.BaseHTTPRequestHandler):
         pass
 
 
+class ManySecrets(http.server.BaseHTTPRequestHandler):
+    """Stands for a Vault with 100,000 secrets in 2,000 folders, of which `server.harmed` has lost the last."""
+
+    protocol_version, wbufsize = "HTTP/1.1", -1
+    ANSWERS = {
+        "sys/health": {"standby": False, "cluster_id": "c"},
+        "sys/auth": {"data": {"token/": {"type": "token"}}},
+        "sys/mounts": {"data": {"kv/": {"type": "kv", "options": {"version": "2"}}}},
+        "kv/metadata/?list=true": {"data": {"keys": [f"application-{n:04}/" for n in range(2000)]}},
+    }
+
+    def do_GET(self):
+        path = self.path.removeprefix("/v1/")
+        answer, harmed = self.ANSWERS.get(path), self.server.harmed and "-1999/" in path
+        if not answer and path.startswith("kv/metadata/"):
+            version = 2 if harmed and path.endswith("-48") else 3
+            keys = {"keys": [f"credentials-{n:02}" for n in range(50 - harmed)]}
+            answer = {"data": keys if "?list" in path else {"current_version": version, "more": "x" * 2000}}
+        body = json.dumps(answer or {"errors": []}).encode()
+        self.send_response(200 if answer else 404)
+        self.send_header("Content-Length", str(len(body)))
+        self.end_headers()
+        self.wfile.write(body)
+
+    def log_message(self, *_words):
+        pass
+
+
 class Inventories(unittest.TestCase):
     maxDiff = None
 
@@ -92,6 +121,8 @@ class Inventories(unittest.TestCase):
             self.assertIn(counted, same)
         self.assertRegex(same, r"OpenBao parses [345] policies")
         self.assertNotIn("baokeeper-move-trial", copy.ask("GET", "sys/policies/acl?list=true")["data"]["keys"])
+        self.assertIn("took a secrets engine with a secret, and an auth method with a login", same)
+        self.assertEqual(words(compare(before, copy), "Blocks", "Warning"), [], "the trials leave nothing")
         self.assertEqual(kept.prove(copy.endpoint), [])
         copy.stop()
 
@@ -184,6 +215,20 @@ class Inventories(unittest.TestCase):
         self.addCleanup(server.shutdown)
         taken = mover_step.run("inventory", {"addresses": [f"http://127.0.0.1:{server.server_port}"]})["inventory"]
         self.assertIn({"kind": "leases", "place": "auth/token/", "count": 100_000}, taken["parts"])
+
+    def test_a_loss_at_the_end_of_a_large_mount(self):
+        server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), ManySecrets))
+        threading.Thread(target=server.serve_forever, daemon=True).start()
+        self.addCleanup(server.shutdown)
+        order, server.harmed = {"addresses": [f"http://127.0.0.1:{server.server_port}"], "live": True}, False
+        before, server.harmed = mover_step.run("inventory", order)["inventory"], True
+        self.assert_said(
+            words(mover_step.run("compare", {**order, "before": before}), "Blocks", "Warning"),
+            "application-1999/credentials-48 in kv/ has current version 2 instead of 3",
+            "application-1999/credentials-49 in kv/ is missing",
+        )
+        peak = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss >> 10
+        print(f"[{len(json.dumps(before)) >> 20} MiB of JSON; largest process {peak} MiB] ", end="", file=sys.stderr)
 
     def test_namespaces_of_openbao(self):
         older = self.start(bao_group.program(OLDER))

@@ -3,9 +3,11 @@
 The servers are processes in a network that has only loopback.
 """
 
+import hashlib
 import json
 import tempfile
 import unittest
+from pathlib import Path
 
 from dev.stage import NODE_ADDRESS
 from dev.stage.clients import mover_step
@@ -175,6 +177,29 @@ class Data(Trap):
         self.passes(self.check(vault, {"version": OLDER}))
         self.mend(vault, "MountsSupported", "auth/ldap/", "OpenBao 2.7.2")
 
+    def test_a_plugin_that_is_only_in_the_catalog(self):
+        program = Path(self.enterContext(tempfile.TemporaryDirectory()), "own")
+        program.touch(0o755)
+        entry = {"command": "own", "sha256": hashlib.sha256(b"").hexdigest()}
+
+        def rehearsed(vault):
+            order = {"addresses": [vault.address], "token": vault.token}
+            order["before"] = mover_step.run("inventory", order)["inventory"]
+            order |= {"addresses": [self.copy_of(vault, OLDER).address], "rehearsal": True}
+            return mover_step.run("compare", order)
+
+        for version in vault_program.VERSIONS:
+            with self.subTest(version):
+                vault = self.start(vault_program.program(version), more=f'plugin_directory = "{program.parent}"')
+                vault.ask("PUT", "sys/plugins/catalog/secret/own", entry)
+                vault.ask("PUT", "sys/plugins/catalog/auth/own", {**entry, "version": "v1.0.0"})
+                stops = mover_step.graded(rehearsed(vault), "Blocks")
+                self.assertEqual({finding["check"] for finding in stops}, {"CopyWrites"})
+                self.assertIn("failed to decode plugin entry", stops[0]["words"])
+                self.mend(vault, "PluginsMatch", "secret own", "auth own v1.0.0")
+                self.passes(rehearsed(vault))
+                vault.stop()
+
     @unittest.skipIf(postgres.lacks(), postgres.lacks())
     def test_a_database_plugin_that_openbao_lacks(self):
         self.enterContext(postgres.running(PASSWORD))
@@ -258,14 +283,16 @@ class Tokens(Trap):
         everything = 'path "*" { capabilities = ["create", "read", "update", "delete", "list", "sudo"] }\n'
         for path in (
             "sys/storage/raft/snapshot",
-            "sys/seal",
             "sys/quotas/config",
             "sys/leases/lookup/*",
             "auth/jwt-operator/*",
+            "baokeeper-move-trial/*",
         ):
             with self.subTest(path):
                 token = self.token_with(vault, everything + f'path "{path}" {{ capabilities = ["deny"] }}')
-                self.one(self.check(vault, token=token), "TokenRights", f"lacks rights at {path} (")
+                self.one(self.check(vault, token=token, freezes=True), "TokenRights", f"lacks rights at {path} (")
+        denied = "".join(f'path "{path}" {{ capabilities = ["deny"] }}\n' for path in ("sys/seal", "sys/quotas/config"))
+        self.passes(self.check(vault, token=self.token_with(vault, everything + denied)))
         answer = self.check(vault, token=self.token_with(vault, READS))
         passed = {finding["check"] for finding in mover_step.graded(answer, "Passed")}
         self.assertEqual(passed, {"VaultAnswers", "VaultVersion", "RaftStorage", "SameSeal", "TokenLasts"})

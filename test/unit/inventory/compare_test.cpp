@@ -73,7 +73,7 @@ TEST(Compare, GradesAChangeByWhatItIsAndWhetherTheSourceServed) {
            {Kind::Engines, "kv/", fact::kAnswers, "no", "Lost", "Lost"},
            {Kind::Policies, "shop", "text digest", "bb", "Lost", "Changed"},
            {Kind::Secrets, "a", fact::kVersion, "10", "Changed", "Expected"},
-           {Kind::Secrets, "a", fact::kVersion, "8", "Lost", "Changed"},
+           {Kind::Secrets, "a", fact::kVersion, "8", "Lost", "Lost"},
            {Kind::Secrets, "new", fact::kVersion, "1", "Changed", "Expected"},
            {Kind::Keys, "k", fact::kKeyVersion, "3", "Changed", "Expected"},
            {Kind::Keys, "k", fact::kKeyVersion, "1", "Lost", "Lost"},
@@ -173,6 +173,8 @@ TEST(Compare, BeyondTheBoundOnlyTheCountIsComparedAndTheBoundIsSaid) {
               ElementsAre("Changed: The secret a in kv/ is new.",
                           "Lost: The number of secrets in kv/ is 99 instead of 100.",
                           HasSubstr("unknown: of 100, the first 2 by name.")));
+  EXPECT_THAT(said(before, after, {.live = true}),
+              testing::Contains("Lost: The number of secrets in kv/ is 99 instead of 100."));
 }
 
 TEST(Compare, ManyDifferencesAreCounted) {

@@ -51,9 +51,9 @@ class Taken : public test::CoroTest {
     co_return bao::Answer{answer.first, Sensitive<std::string>(answer.second)};
   }
 
-  async::Task<Inventory> taken() {
+  async::Task<Inventory> taken(Bounds bounds = {}) {
     Reader reader(context, clock, Server(std::bind_front(&Taken::send, this), {}, {}));
-    co_return co_await take(reader, Bounds());
+    co_return co_await take(reader, bounds);
   }
 
   std::map<std::string, std::pair<int, std::string>> answers;
@@ -86,6 +86,17 @@ CORO_TEST_F(Taken, ManyFoldersEndTheWalkWhereItSaysSo) {
   EXPECT_EQ(secrets.below, "000999/");
   EXPECT_EQ(secrets.items.rbegin()->first, "000998/x");
   EXPECT_LT(requests, 2050);
+}
+
+CORO_TEST_F(Taken, AllPartsShareOneBoundAndStillCountEverything) {
+  listing("kv/metadata/", 2000, "/");
+  listing("identity/oidc/client", 100);
+  const Inventory inventory = co_await taken(Bounds{3000, 3000, 30000, 1500});
+  const Part& secrets = *inventory.find(Kind::Secrets, "kv/");
+  EXPECT_TRUE(secrets.counted_all);
+  EXPECT_EQ(secrets.count, 2000);
+  EXPECT_EQ(secrets.below, "001400/x");
+  EXPECT_EQ(secrets.items.rbegin()->second, (Facts{{fact::kVersion, "3"}}));
 }
 
 CORO_TEST_F(Taken, WhatCannotBeReadIsNotEmpty) {

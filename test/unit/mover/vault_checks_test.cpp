@@ -154,6 +154,17 @@ TEST_F(VaultVerdict, AnExternalPluginNeedsItsOwnVersion) {
   EXPECT_THAT(blocking(), ElementsAre("PluginsMatch"));
 }
 
+TEST_F(VaultVerdict, APluginInTheCatalogBlocksAlthoughNothingUsesIt) {
+  facts.catalog = data(R"({"detailed": [{"type": "secret", "name": "kv", "builtin": true},
+      {"type": "secret", "name": "a"}, {"type": "auth", "name": "b", "version": "v1.0.0"}]})");
+  wish.skip = {"PluginsMatch"};
+  EXPECT_THAT(blocking(), ElementsAre("PluginsMatch"));
+  EXPECT_EQ(found("PluginsMatch").command,
+            "vault plugin deregister secret a &&\nvault plugin deregister -version=v1.0.0 auth b");
+  facts.catalog = kDenied;
+  EXPECT_THAT(blocking(), ElementsAre("PluginsMatch"));
+}
+
 TEST_F(VaultVerdict, AuditDevices) {
   const std::string file =
       R"("f/": {"type": "file", "options": {"file_path": "/vault/audit/a.log"}})";
@@ -211,6 +222,17 @@ TEST(MoveInventory, OnlyWhatTheMoveExpectsIsExcused) {
   EXPECT_EQ(grades(Entities, "", "x", accepted), Grade::Warning);
   EXPECT_EQ(grades(Keys, "a/", "x", accepted), Grade::Blocks);
   EXPECT_EQ(grades(Secrets, "a/", "x", R"({"skip": ["deleted:a/"]})"), Grade::Blocks);
+}
+
+TEST(MoveInventory, WhatWasNotComparedBlocksUntilItIsAccepted) {
+  using enum inventory::Kind;
+  const auto grade = [](inventory::Kind kind, const std::string& order) {
+    const inventory::Difference unknown{inventory::Difference::Grade::Unknown, kind, "a/", ""};
+    return findings_of({unknown}, parsed(order)).at(0).grade;
+  };
+  EXPECT_EQ(grade(Secrets, R"({"skip": ["deleted:a/"]})"), Grade::Blocks);
+  EXPECT_EQ(grade(Secrets, R"({"skip": ["unknown:a/"]})"), Grade::Warning);
+  EXPECT_EQ(grade(Leases, "{}"), Grade::Warning);
 }
 
 }  // namespace vault_checks_test
