@@ -2,6 +2,8 @@
 // four Services for clients, and the operator has NAME-public and NAME-active.
 #include "draft.hpp"
 
+#include "baokeeper/api/acme.hpp"
+
 namespace baokeeper::plugin::chart {
 namespace {
 
@@ -102,6 +104,33 @@ bool judge_own_policies(Draft& draft) {
   return found;
 }
 
+bool admits(const Node& rule, std::int64_t wanted) {
+  return std::ranges::any_of(rule["ports"].items(), [wanted](const Node& entry) {
+    // The charts name port 8200 after its scheme.
+    const bool named = is_among(entry["port"].text(), "http https");
+    const auto first =
+        named ? api::kApiPort : std::strtoll(entry["port"].text().c_str(), nullptr, 10);
+    const auto last = std::strtoll(entry["endPort"].text().c_str(), nullptr, 10);
+    return entry["protocol"].text("TCP") == "TCP" && first <= wanted &&
+           wanted <= std::max(first, last);
+  });
+}
+
+/// Services lead the clients of port 8200 to the public listener, where there is one.
+void admit_to_public_listener(Draft& draft) {
+  if (array_at(draft.spec, kSpec.network.ingressRules).empty() ||
+      (text_at(draft.spec, kSpec.tls.publicSecretName).empty() &&
+       text_at(draft.spec, kSpec.tls.mode) != "ACME")) {
+    return;
+  }
+  for (json::value& rule : put_at(draft.spec, kSpec.network.ingressRules).get_array()) {
+    if (const Node node{&rule, {}, {}};
+        admits(node, api::kApiPort) && !admits(node, api::kAcmePort)) {
+      rule.get_object()["ports"].get_array().push_back(Object{{"port", api::kAcmePort}});
+    }
+  }
+}
+
 }  // namespace
 
 void carry_service(Draft& draft) {
@@ -121,20 +150,23 @@ void carry_service(Draft& draft) {
   }
   if (ui_exposed && exposed) {
     draft.ledger.lost(ui["serviceType"],
-                      "The operator exposes one Service, which serves the UI, too, "
-                      "so this address goes away. Write a Service of your own to keep it.");
+                      "The operator exposes one Service, which serves the UI, too. kubectl "
+                      "baokeeper move keeps the old Service of the UI in the same namespace. "
+                      "Otherwise this address goes away, unless you write a Service of your own.");
     for (const Node& key : ui.members()) {
       if (key &&
           (is_among(key.name, "serviceNodePort annotations") ||
            (key.name == "externalTrafficPolicy" && key.text() != "Cluster") ||
            (is_among(key.name, "loadBalancerIP loadBalancerClass loadBalancerSourceRanges") &&
             ui["serviceType"].text() == "LoadBalancer"))) {
-        draft.ledger.lost(key, "It belongs to the Service of the UI, which goes away.");
+        draft.ledger.lost(key, "It belongs to the Service of the UI, which the manifest lacks.");
       }
     }
   }
   if (has_service && !is_among(service["clusterIP"].text("None"), "None")) {
-    draft.ledger.lost(service["clusterIP"], "Kubernetes chooses the address of the Service.");
+    draft.ledger.lost(service["clusterIP"],
+                      "Kubernetes chooses the address of the new Service. kubectl baokeeper move "
+                      "keeps the old one in the same namespace.");
   }
   for (const Node& one : {has_service ? service : Node(), has_ui ? ui : Node()}) {
     for (const Node& key : one.members()) {
@@ -186,6 +218,7 @@ void carry_network_policy(Draft& draft) {
     draft.set(field.trustedIngressPeers, json::array{Object{{"namespaceSelector", Object()}}});
   }
   draft.carry(field.ingressRules, policy["ingress"]);
+  admit_to_public_listener(draft);
   if (policy["ingress"] || policy["egress"]) {
     draft.note(
         "For a move, the release's network policy must let the operator and the new servers "

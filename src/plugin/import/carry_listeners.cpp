@@ -76,27 +76,39 @@ void carry_certificate(Draft& draft, const Node& listener) {
   const SecretSource crt = draft.file_source(certificate.text(), certificate);
   const SecretSource pem = draft.file_source(key.text(), key);
   draft.made.certificate = crt;
-  if (!crt.secret.empty() && !crt.in_config_map() && crt.secret == pem.secret &&
-      crt.key == "tls.crt" && pem.key == "tls.key" && !crt.secret.ends_with("-tls-server")) {
-    draft.carry(kSpec.tls.publicSecretName, json::value(crt.secret), certificate);
+  // The chart puts each pod's name in place of HOSTNAME, and one Secret cannot follow that.
+  const bool is_at_hand = !crt.secret.empty() && !pem.secret.empty() &&
+                          !has_text(crt.key, "HOSTNAME") && !has_text(crt.key, "POD_IP");
+  const bool fits = is_at_hand && !crt.in_config_map() && crt.secret == pem.secret &&
+                    crt.key == "tls.crt" && pem.key == "tls.key" &&
+                    !crt.secret.ends_with("-tls-server");
+  if (fits || (is_at_hand && draft.runs())) {
+    const std::string secret = fits ? crt.secret : draft.name + "-public-tls";
+    draft.carry(kSpec.tls.publicSecretName, json::value(secret), certificate);
     draft.ledger.carried(key);
     draft.note("Service " + draft.name +
-               "-public shows the old certificate, so add that Service's "
-               "name to it if clients use it. Service " +
-               draft.name +
-               "-active shows one of the "
-               "operator's CA, which is in ConfigMap " +
+               "-public shows the old certificate, so add that Service's name to it if clients use "
+               "it. Service " +
+               draft.name + "-active shows one of the operator's CA, which is in ConfigMap " +
                draft.name + "-connection.");
+    if (!fits) {
+      draft.ask_for_secret(secret,
+                           {{"tls.crt", crt}, {"tls.key", pem}},
+                           "a copy of the old certificate and its key");
+      draft.note("Nothing renews the copy of the old certificate in Secret " + secret +
+                 ". The cluster's status warns 30 days before it ends.");
+    }
     return;
   }
   for (const Node& file : {certificate, key}) {
-    draft.ledger.otherwise(
+    // The clients of a release that runs trust the old CA, and would refuse the new servers.
+    draft.ledger.mark(
         file,
+        draft.runs() ? Fate::Lost : Fate::Otherwise,
         "The operator issues the certificates, so clients need its CA from ConfigMap " +
             draft.name +
             "-connection. To keep yours, put it into a Secret as tls.crt and tls.key, and name "
-            "that in "
-            "spec.tls.publicSecretName.");
+            "that in spec.tls.publicSecretName.");
   }
 }
 

@@ -78,8 +78,10 @@ void carry_move(Draft& draft) {
          create + "old-keys" + draft.namespace_flag() +
              " --from-literal=one=KEY --from-literal=two=KEY --from-literal=three=KEY"});
   }
-  draft.note("Clients use Service " + draft.name + "-active or " + draft.name +
-             "-public afterwards.");
+  draft.note(
+      "After a move by hand, clients use Service " + draft.name + "-active or " + draft.name +
+      "-public." +
+      (draft.changes_namespace() ? "" : " After kubectl baokeeper move they change nothing."));
 }
 
 void ask_for_copies(Draft& draft) {

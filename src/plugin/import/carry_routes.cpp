@@ -128,7 +128,8 @@ void carry_routes(Draft& draft) {
   }
   if (const Node route = draft.server["route"]; is_switched_on(draft, route)) {
     draft.ledger.lost(route,
-                      "The operator creates no OpenShift Route. Write one to Service NAME-public.");
+                      "The operator creates no OpenShift Route. kubectl baokeeper move keeps the "
+                      "old one in the same namespace. Otherwise write one to Service NAME-public.");
   }
   const auto& made = draft.spec;
   if (at(made, kSpec.ingress).is_object() || at(made, kSpec.gateway).is_object() ||
@@ -136,8 +137,9 @@ void carry_routes(Draft& draft) {
       !at(made, kSpec.service.loadBalancerIP).is_null()) {
     draft.note(
         "A host name, node port or load balancer address can lead to only one of the two "
-        "installations. For a move, leave these fields out until phase AwaitingRelease, then "
-        "take them from the release and add them here.");
+        "installations. kubectl baokeeper move keeps the old ones working in the same namespace. "
+        "For a move by hand, leave these fields out until phase AwaitingRelease, then take them "
+        "from the release and add them here.");
   }
 }
 

@@ -145,11 +145,23 @@ void carry_logging(Draft& draft) {
 /// An address of a pod or of the release's Services means nothing to the new servers.
 bool is_inner_address(const Draft& draft, const std::string& address) {
   const std::string host(split_url(address, ":/").authority);
-  const auto first = host.substr(0, host.find('.'));
-  return has_text(address, "$(") || has_text(address, "POD_IP") || has_text(address, "HOSTNAME") ||
-         has_text(address, "POD_NAME") || has_text(host, ".svc") || has_text(host, "-internal") ||
-         first == draft.full_name + "-active" || (first == host && !has_placeholder(host)) ||
-         is_among(host, "127.0.0.1 0.0.0.0");
+  if (has_text(address, "$(") || has_text(address, "POD_IP") || has_text(address, "HOSTNAME") ||
+      has_text(address, "POD_NAME") || is_among(host, "127.0.0.1 0.0.0.0")) {
+    return true;
+  }
+  const auto labels = split_at(host, '.');
+  if (labels.size() < 2) {
+    return !has_placeholder(host);
+  }
+  // A public name may have the same words, so what counts is where they stand.
+  const std::string ns = draft.old_namespace.empty() ? std::string(kFillIn) : draft.old_namespace;
+  const std::string& service = labels[labels.size() - 2];
+  const bool is_of_pods = service.ends_with("-internal") || service.ends_with("-active");
+  const bool is_of_release = service.starts_with(draft.full_name);
+  return host.ends_with("-internal") || host.ends_with(".svc") || has_text(host, ".svc.cluster.") ||
+         has_text(host, "." + ns + ".svc.") ||
+         (labels.back() == ns && (is_of_pods || is_of_release)) ||
+         (draft.old_namespace.empty() && is_of_pods && is_of_release);
 }
 
 void carry_api_address(Draft& draft) {

@@ -10,6 +10,13 @@
 
 namespace baokeeper::plugin::chart {
 
+/// What Helm has made of a release's values.
+struct Running {
+  json::value stateful_set;
+  std::string configuration;  // the HCL; it may hold secrets
+  std::string unread;         // a sentence, where one of them could not be read
+};
+
 struct Order {
   Source source;
   std::string name;  // of the new cluster; "" takes one that the release does not use
@@ -18,6 +25,8 @@ struct Order {
   /// What the Secret in Imported::certificate holds, once somebody has read it.
   std::optional<CertificateChain> certificate{};
   bool ca_beside_certificate = false;  // under the key ca.crt
+  /// Where the values are not from Helm's record, so that some may be missing.
+  std::optional<Running> running{};
 };
 
 /// Something that the person does before or after applying the manifest.
@@ -66,7 +75,7 @@ struct Imported {
   std::vector<std::string> notes;  // assumptions, and what is different afterwards
   std::vector<Step> steps;
   std::vector<std::string> to_fill;  // fields with a placeholder
-  std::vector<std::string> refused;  // why the operator would not take the manifest as it is
+  std::vector<std::string> refused;  // why the manifest must not be applied as it is
   std::string immovable;             // why `move` cannot bring the data; "" where it can
   OldServers old;
   std::vector<SecretNeed> secrets;  // but for those of spec.moveFrom

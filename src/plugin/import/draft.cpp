@@ -50,6 +50,26 @@ std::optional<json::value> fitted_whole(const std::string& pattern,
   return std::nullopt;
 }
 
+/// Of a projected volume: the source that lists `file`, or else the only one that lists nothing.
+SecretSource projected_source(const Node& volume,
+                              const std::string& file,
+                              const std::string& place) {
+  std::vector<SecretSource> whole;
+  for (const Node& source : volume["sources"].items()) {
+    const Node object = either(source["secret"], source["configMap"]);
+    const std::string name = (source["secret"] ? "" : "configmap/") + object["name"].text();
+    for (const Node& item : object["items"].items()) {
+      if (item["path"].text() == file) {
+        return {name, item["key"].text(), place};
+      }
+    }
+    if (object && !object["items"]) {
+      whole.push_back({name, file, place});
+    }
+  }
+  return whole.size() == 1 ? whole.front() : SecretSource{{}, {}, place};
+}
+
 }  // namespace
 
 SecretSource Variable::source() const {
@@ -204,6 +224,9 @@ SecretSource Draft::file_source(std::string_view file, const Node& node) {
     return {{}, {}, place};
   }
   ledger.carried(mount->node);
+  if (const auto* projected = mount->volume.if_contains("projected")) {
+    return projected_source({projected, {}, {}}, mount->key_of(file), place);
+  }
   const std::string config_map(kube::text_at(mount->volume, {"configMap", "name"}));
   return {config_map.empty() ? std::string(kube::text_at(mount->volume, {"secret", "secretName"}))
                              : "configmap/" + config_map,

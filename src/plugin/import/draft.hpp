@@ -67,6 +67,7 @@ struct Draft {
   ChartFacts facts;
   bool version_is_open = false;  // spec.version stands in for one that the person has to name
   bool highly_available = false;
+  bool has_usual_configuration = false;  // the values leave the chart's own HCL as it is
   bool shamir = false;
   std::int64_t old_port = api::kApiPort;
 
@@ -143,6 +144,7 @@ void carry_listeners(Draft& draft);
 void carry_settings(Draft& draft);
 void carry_audit_and_plugins(Draft& draft);
 void carry_metrics(Draft& draft);
+void judge_unsealing(Draft& draft);
 void carry_variables(Draft& draft);
 void carry_volumes(Draft& draft);
 void carry_pods(Draft& draft);
@@ -153,6 +155,7 @@ void carry_network_policy(Draft& draft);
 void carry_backup(Draft& draft);
 void find_old_servers(Draft& draft);
 void carry_move(Draft& draft);
+void compare_running(Draft& draft);
 void judge_rest(Draft& draft);
 /// Takes out what the operator or the CRD would refuse, and lists what it cannot take out.
 void remove_refused(Draft& draft);

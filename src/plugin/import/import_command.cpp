@@ -5,6 +5,7 @@
 #include "../run.hpp"
 #include "../takeover/takeover.hpp"
 #include "convert.hpp"
+#include "read_running.hpp"
 #include "readers/directives.hpp"
 
 #include "baokeeper/base/base64.hpp"
@@ -142,7 +143,10 @@ Result<Source> read_release_values(World& world,
     return std::pair(revision.size(), revision);
   });
   const auto record = helm_record(newest.is_object() ? newest.get_object() : kube::Object());
-  const auto source = record ? chart::source_of_record(*record) : record.error();
+  auto source = record ? chart::source_of_record(*record) : record.error();
+  if (source) {
+    source->recorded = true;
+  }
   return source ? source
                 : import_error("Could not import " + release + ": " + source.error().message + ".");
 }
@@ -252,7 +256,10 @@ Result<chart::Imported> import_release(World& world, const Request& request) {
     order.source.namespace_ = flags[1];
   }
   auto imported = chart::convert(order);
-  if (imported && read_old_certificate(world, *imported, order)) {
+  if (imported && !release.empty() && !order.source.recorded) {
+    order.running = read_running(world, request, imported->old);
+  }
+  if (imported && (read_old_certificate(world, *imported, order) || order.running)) {
     imported = chart::convert(order);
   }
   if (imported && !release.empty()) {

@@ -64,16 +64,17 @@ void judge_companions(Draft& draft) {
   const std::string address =
       std::string(flag_at(draft.spec, kSpec.tls.enabled) ? "https://" : "http://") + draft.name +
       "-active." + (draft.namespace_.empty() ? "NAMESPACE" : draft.namespace_) + ".svc:8200";
-  const std::string keep = "Keep the release for it, with global.external" +
-                           std::string(draft.chart == "vault" ? "Vault" : "Bao") + "Addr set to " +
-                           address + " once the old servers may go.";
+  const std::string keep = std::string(draft.changes_namespace()
+                                           ? "Keep"
+                                           : "kubectl baokeeper move takes it out of the release, "
+                                             "and it goes on working. After a move by hand, keep") +
+                           " the release for it, with global.external" +
+                           (draft.chart == "vault" ? "Vault" : "Bao") + "Addr set to " + address +
+                           " once the old servers may go.";
   const Node injector = draft.values["injector"];
   const bool injects = injector["enabled"].flag(draft.values["global.enabled"].flag(true));
   if (injects && !injector) {
-    draft.note(
-        "The chart runs its agent injector by default, and the operator has none. Do pods use "
-        "it? " +
-        keep);
+    draft.note("The chart runs its agent injector by default, and the operator has none. " + keep);
   }
   if (is_switched_on(draft, injector, injects) && injector) {
     draft.ledger.carried(injector);

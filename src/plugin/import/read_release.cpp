@@ -216,6 +216,7 @@ Result<Done> read_configuration(Draft& draft) {
                       "token. The new cluster keeps its data, and its root token is in a Secret.");
   }
   Result<Object> read = Object();
+  draft.has_usual_configuration = dev || !given;
   if (dev || !given) {
     read = read_hcl(default_configuration(dev ? "inmem" : default_storage(draft, given, raft)));
   }

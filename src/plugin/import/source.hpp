@@ -21,6 +21,7 @@ struct Source {
   std::size_t first_directive = 0;     // the line, where the file is a template of another tool
   std::size_t files = 0;               // that it was merged from
   std::vector<std::string> beside;     // keys of a parent chart
+  bool recorded = false;               // by Helm, so these are all values of what runs
 };
 
 /// Bare values, or those in a HelmRelease, an Application, an ApplicationSet, a HelmChart, a

@@ -221,6 +221,51 @@ TEST_F(PluginImportOld, ACertificateThatCannotBeReadIsAdmitted) {
   EXPECT_TRUE(says("could not read the old servers' certificate"));
 }
 
+TEST_F(PluginImportOld, TheOldCertificateIsKeptUnderAnyKeys) {
+  const auto with_volume = [this](const std::string& source) {
+    stage.kubectl = {};
+    helm_has({record(
+        1,
+        with_hcl(
+            R"(listener "tcp" { tls_cert_file = "/t/vault.crt" tls_key_file = "/t/vault.key" })",
+            "  volumes: [{name: t, " + source +
+                "}]\n  volumeMounts: [{name: t, mountPath: /t}]"))});
+    pods_run();
+    return imported();
+  };
+  const auto copied = [](const chart::Imported& made) {
+    std::string text(kube::text_at(made.manifest, {"spec", "tls", "publicSecretName"}));
+    for (const auto& need : made.secrets) {
+      for (const auto& [key, from] : need.keys) {
+        text += " " + key + "=" + from.secret + "/" + from.key;
+      }
+    }
+    return text;
+  };
+  EXPECT_EQ(copied(with_volume("secret: {secretName: s}")),
+            "bao-openbao-cluster-public-tls tls.crt=s/vault.crt tls.key=s/vault.key");
+  stage.run({"import", "bao"});
+  EXPECT_TRUE(says("Nothing renews"));
+  EXPECT_EQ(copied(with_volume("projected: {sources: [{configMap: {name: c, items: [{key: a, "
+                               "path: vault.crt}]}}, {secret: {name: s}}]}")),
+            "bao-openbao-cluster-public-tls tls.crt=configmap/c/a tls.key=s/vault.key");
+  const auto of_a_driver = with_volume("csi: {driver: d}");
+  EXPECT_EQ(copied(of_a_driver), "");
+  EXPECT_GT(of_a_driver.count(chart::Fate::Lost), 0U);
+}
+
+TEST_F(PluginImportOld, WhoMayReachPort8200MayReachThePublicListener) {
+  tls_release(
+      {},
+      "  networkPolicy: {enabled: true, ingress: [{ports: [{port: 8200}]}, {ports: "
+      "[{port: 8201}]}, {ports: [{port: 8000, endPort: 9000}]}, {ports: [{port: https}]}]}");
+  stage.run({"import", "bao"});
+  EXPECT_EQ(
+      field(kSpec.network.ingressRules),
+      R"([{"ports":[{"port":8200},{"port":8203}]},{"ports":[{"port":8201}]},)"
+      R"({"ports":[{"port":8000,"endPort":9000}]},{"ports":[{"port":"https"},{"port":8203}]}])");
+}
+
 // The chart's TLS tutorial has both.
 TEST(PluginCertificate, AWildcardNeedsTwoLabelsAfterIt) {
   chart::CertificateChain chain;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "import/readers/yaml_reader.hpp"
+#include "import/source.hpp"
 #include "played_kubectl.hpp"
 #include "report/gzip.hpp"
 
@@ -20,6 +21,12 @@ namespace json = kube::json;
 
 inline constexpr std::string_view kRaftValues =
     "server: {ha: {enabled: true, replicas: 2, raft: {enabled: true}}}";
+
+inline const std::string kUsualHcl = R"(ui = true
+listener "tcp" { tls_disable = 1 address = "[::]:8200" cluster_address = "[::]:8201" }
+storage "raft" { path = "/openbao/data" }
+service_registration "kubernetes" {}
+)";
 
 inline Object yaml_object(std::string_view text) {
   const auto read = chart::read_yaml(text);
@@ -74,6 +81,17 @@ struct PluginImport : testing::Test {
           image + "', env: [{name: BAO_CLUSTER_ADDR, value: 'https://" + host + ":8201'}]}]}"));
     }
     stage.kubectl.answer("get pods", list_of(std::move(pods)));
+  }
+
+  /// The StatefulSet of those pods, with `more` in its spec, and its configuration.
+  void set_runs(const std::string& hcl, const std::string& more = "{}") {
+    Object set = yaml_object(
+        "spec: {replicas: 2, template: {spec: {volumes: [{name: config, configMap: {name: "
+        "bao-openbao-config}}]}}}");
+    chart::merge_values(kube::make_at(set, {"spec"}), yaml_object(more));
+    stage.kubectl.answer("get statefulset/bao-openbao --namespace=old", set);
+    stage.kubectl.answer("get configmap/bao-openbao-config --namespace=old",
+                         Object{{"data", Object{{"extraconfig-from-values.hcl", hcl}}}});
   }
 
   Object printed() const { return kube::object_at(yaml_object(stage.out.str()), {"spec"}); }

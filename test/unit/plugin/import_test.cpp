@@ -53,10 +53,10 @@ TEST_F(PluginImport, ARunningReleaseGetsMoveFromOfItsNewestRevision) {
 
 TEST_F(PluginImport, AFileGivesTheValuesAndTheReleaseItsPods) {
   pods_run("openbao/openbao:2.6.2", "$(POD_IP)");
-  EXPECT_EQ(import_text(with_hcl("listener \"tcp\" {}\nseal \"static\" { current_key_id = \"a\" "
-                                 "current_key = \"env://K\" }"),
-                        {"bao"}),
-            kDone);
+  const std::string hcl =
+      R"(listener "tcp" {} seal "static" { current_key_id = "a" current_key = "env://K" })";
+  set_runs("storage \"raft\" {}\n" + hcl, "{replicas: 3}");
+  EXPECT_EQ(import_text(with_hcl(hcl), {"bao"}), kDone);
   EXPECT_EQ(stage.kubectl.asked("secrets"), "");
   EXPECT_EQ(field(kSpec.moveFrom),
             R"({"addresses":["https://10.0.0.10:8200","https://10.0.0.11:8200"],)"
@@ -88,6 +88,7 @@ TEST_F(PluginImport, AValueOfANewerChartIsNotTakenForATypo) {
 TEST_F(PluginImport, WithoutHelmsRecordTheApplicationHasTheValues) {
   helm_has({});
   pods_run();
+  set_runs(kUsualHcl);
   stage.kubectl.answer("get applications",
                        list_of({yaml_object("{kind: Application, metadata: {name: bao}, spec: "
                                             "{destination: {namespace: old}, source: "
@@ -125,6 +126,62 @@ TEST_F(PluginImport, WrongWordsAndFilesPrintNoManifest) {
 TEST_F(PluginImport, ValuesWithoutServersAreRefused) {
   EXPECT_EQ(import_text("global: {externalBaoAddr: 'https://bao.example.com'}"), kNotDone);
   EXPECT_TRUE(says("run no server"));
+}
+
+TEST_F(PluginImport, OnlyAnAddressInsideKubernetesIsDropped) {
+  const auto is_carried = [this](const std::string& host) {
+    stage.in.clear();
+    stage.out.str("");
+    import_text("server: {ha: {enabled: true, apiAddr: 'https://" + host + ":8200'}}",
+                {"-n", "old"});
+    return field(kSpec.configuration.apiAddress) != "null";
+  };
+  for (const auto* host : {"bao-internal.example.com",
+                           "openbao-active.example.com",
+                           "bao.svc.example.com",
+                           "a.openbao-internal.example"}) {
+    EXPECT_TRUE(is_carried(host)) << host;
+  }
+  for (const auto* host : {"openbao",
+                           "openbao.old",
+                           "openbao-active.old",
+                           "a-0.a-internal",
+                           "openbao-0.openbao-internal.old",
+                           "a.b.svc",
+                           "a.b.svc.cluster.local",
+                           "a.old.svc.k8s.example"}) {
+    EXPECT_FALSE(is_carried(host)) << host;
+  }
+}
+
+TEST_F(PluginImport, TheKeysOfAnUnsealHookGoWithIt) {
+  import_text(with_hcl(
+      "",
+      R"yaml(  volumes: [{name: a, secret: {secretName: shares}}, {name: b, secret: {secretName: kept}},
+            {name: c, secret: {secretName: sidecars}}]
+  volumeMounts: [{name: a, mountPath: /shares}, {name: b, mountPath: /share}, {name: c, mountPath: /c}]
+  extraSecretEnvironmentVars: [{envName: SECOND, secretName: shares, secretKey: b},
+                               {envName: SEC, secretName: kept, secretKey: b}]
+  extraContainers: [{name: unsealer, volumeMounts: [{name: c, mountPath: /keys}]}]
+  postStart: [sh, -c, 'bao operator unseal "$(cat /shares/first)"; bao operator unseal ${SECOND}'])yaml"));
+  EXPECT_EQ(field(kSpec.volumes), R"([{"name":"b","secret":{"secretName":"kept"}}])");
+  EXPECT_EQ(array_at(printed(), kSpec.env).size(), 1U);
+  EXPECT_EQ(stage.out.str().find("shares"), std::string::npos);
+}
+
+TEST_F(PluginImport, ASealOnTheNodeDoesNotSimplyMove) {
+  const auto with_path = [this](const std::string& path) {
+    stage.in.clear();
+    stage.err.str("");
+    return import_text(
+        with_hcl(R"(seal "pkcs11" { lib = "/lib/a.so" slot = "1" key_label = "k" pin = "1" })",
+                 "  volumes: [{name: t, hostPath: {path: " + path +
+                     "}}]\n  volumeMounts: [{name: t, mountPath: " + path + "}]"));
+  };
+  with_path("/dev/tpmrm0");
+  EXPECT_TRUE(says("cannot move as it is")) << stage.err.str();
+  EXPECT_EQ(with_path("/var/lib/softhsm"), kNotDone);
+  EXPECT_TRUE(says("REFUSED UNTIL YOU CHANGE IT - Volume t")) << stage.err.str();
 }
 
 TEST_F(PluginImport, ALaterFileWins) {
