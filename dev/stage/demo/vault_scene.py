@@ -15,8 +15,8 @@ from dev.stage.waiting import until
 STAGES = (
     ("All checks have passed", "checked: no trap, and the keys open the data", "Rehearse in a copy that is shut in"),
     ("The rehearsal has passed", "rehearsed: the copy had all that Vault has", "Start the new cluster, empty"),
-    ("Vault is frozen", "frozen: the snapshot has every write", "Stop Vault, and restore the snapshot"),
-    ("The new cluster serves", "restored: the new cluster serves", "Compare it with Vault"),
+    ("does the rest", "a pod has the order, and needs this terminal no more", "Stop Vault, and restore its data"),
+    ("The new cluster has the data", "restored: the new cluster serves", "Compare it with Vault"),
 )
 
 
@@ -51,6 +51,6 @@ def from_vault_scene(screen: Screen, cluster: Cluster) -> None:
     screen.finished(f"it decrypts {kept.ciphertext[:24]}..., which Vault encrypted")
     screen.finished("it gets a new certificate, which chains to the same root CA")
     screen.finished(
-        f"moved after {timed(began)}: {writer.gap():.1f} s from the freeze to the first write, "
+        f"moved after {timed(began)}: {writer.gap():.1f} s without service, "
         f"0 of {len(writer.at_old)} acknowledged writes lost"
     )

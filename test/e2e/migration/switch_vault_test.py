@@ -21,7 +21,7 @@ class SwitchVault(Story):
             ended = person.run("--yes")
             self.assertEqual(ended.returncode, 0)
             until("a write to the new cluster", lambda: writer.at_new)
-        self.record(**{f"seconds_from_freeze_to_write_with_{replicas}": writer.gap()})
+        self.record(**{f"seconds_without_service_with_{replicas}": writer.gap()})
         self.assertEqual(writer.lost(new.leader_endpoint()), [])
         self.assertEqual(kept.prove(new.service("-active")), [])
         self.assertEqual(old.pods(), [])
