@@ -271,7 +271,7 @@ move-with-outage:
   page: switch.md
   level: experimental
   needsWorkers: true
-  tests: [e2e/migration/switch_vault_test.py, e2e/migration/switch_chart_test.py, live/switch/from_vault_test.py]
+  tests: [e2e/migration/switch_vault_test.py, e2e/migration/switch_chart_test.py, e2e/migration/switch_clients_test.py, live/switch/from_vault_test.py]
   serious: true
   found: >-
     The move of a busy Vault gives up after an outage, and so does that of three servers if kubectl is slow. The

@@ -54,10 +54,11 @@ def search_of(pod):
 
 def _records(services, pods):
     """(address, its whole names): a Service by its address, a headless one and its pods by theirs."""
-    for service in services:
-        meta, address = service["metadata"], service["spec"].get("clusterIP")
-        name = f"{meta['name']}.{meta['namespace']}.{DOMAIN}"
-        if address != "None":
+    named = {f"{one['metadata']['name']}.{one['metadata']['namespace']}.{DOMAIN}": one for one in services}
+    for name, service in named.items():
+        # An ExternalName leads somewhere only if it names another Service.
+        address = named.get(service["spec"].get("externalName"), service)["spec"].get("clusterIP")
+        if address and address != "None":
             yield address, [name]
             continue
         for pod in selected(service, pods):

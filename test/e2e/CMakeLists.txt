@@ -21,7 +21,7 @@ set(side_by_side access upgrade upgrade_disturbed restore refusal drill isolatio
 # These hurt the operator or the node of all, measure them, or install what another story installs too.
 set(alone lease_flood create cured drain login_keys operator_loss operator_upgrade operator_rollback operator_killed
     one_namespace uninstall
-    flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_vault from_bucket applications)
+    flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_clients switch_vault from_bucket applications)
 # These add three workers, and make them fail.
 set(on_workers node_contract dead_node node_in_jobs node_in_upgrades node_gone crowded_node)
 list(APPEND alone ${on_workers})
@@ -35,7 +35,7 @@ foreach(story ${side_by_side} ${alone})
 endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
-  e2e_switch_vault PROPERTIES TIMEOUT 3600)
+  e2e_switch_clients e2e_switch_vault PROPERTIES TIMEOUT 3600)
 set_tests_properties(e2e_chaos e2e_from_bucket e2e_leave e2e_operator_killed PROPERTIES TIMEOUT 1800)
 foreach(story ${on_workers})
   set_tests_properties(e2e_${story} PROPERTIES TIMEOUT 2400 COST 400)
@@ -43,7 +43,7 @@ foreach(story ${on_workers})
 endforeach()
 baokeeper_label(quiet e2e_chaos)
 baokeeper_label(needs=flux e2e_flux)
-baokeeper_label(needs=argocd e2e_argocd)
+baokeeper_label(needs=argocd e2e_argocd e2e_switch_clients)
 baokeeper_label(needs=external_secrets e2e_external_secrets e2e_applications)
 baokeeper_label(needs=helm4 e2e_waiting_tools e2e_take_over e2e_imported e2e_switch_chart)
 baokeeper_label(needs=next_version e2e_operator_rollback)
@@ -64,7 +64,7 @@ set_tests_properties(e2e_recovery_kit PROPERTIES FIXTURES_REQUIRED stage RUN_SER
 
 # They run the kubectl plugin.
 baokeeper_label(needs=programs e2e_applications e2e_configuration e2e_from_bucket e2e_imported e2e_one_secret e2e_own_login
-  e2e_lease_flood e2e_quorum_lost e2e_recovery_kit e2e_rehearsal e2e_switch_chart)
+  e2e_lease_flood e2e_quorum_lost e2e_recovery_kit e2e_rehearsal e2e_switch_chart e2e_switch_clients)
 
 # The newest Kubernetes, on a node of its own that is gone before the stage comes up.
 e2e_program(newest_kubernetes 3600 ${CMAKE_SOURCE_DIR}/dev/e2e --own-node stateful_sets every_operation)

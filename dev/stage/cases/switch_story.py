@@ -2,6 +2,7 @@
 
 import base64
 import contextlib
+import socket
 import time
 import unittest
 from collections.abc import Iterator
@@ -9,6 +10,7 @@ from collections.abc import Iterator
 from dev.stage.clients import api, move_command, secrecy
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.move_command import QUESTION, Mover
+from dev.stage.clients.openbao import Endpoint
 from dev.stage.clients.writer import Writer
 from dev.stage.services.old_cluster import THRESHOLD, TLS_SECRET, OldCluster
 from dev.stage.services.openbao_chart import RELEASE
@@ -16,12 +18,38 @@ from dev.stage.waiting import until
 
 ISSUER = "https://issuer.example.com"
 WRITE_SECONDS = 0.1
+LAST_QUESTION = "Let the old servers go?"
 
 
 def wrong_key(key: str) -> str:
     """A share as long as `key` and with its number, so that only the whole shows that it is wrong."""
     share = base64.b64decode(key)
     return base64.b64encode(bytes([share[0] ^ 1]) + share[1:]).decode()
+
+
+class ByName(Endpoint):
+    """A Service of the old release as a client has it who looks its name up for each connection, and trusts the old CA."""
+
+    def __init__(self, old: OldCluster, suffix: str) -> None:
+        first = old.service(suffix)
+        super().__init__(first.address, old.ca(), first.server_name)
+        self._namespace = old.namespace
+        self._name = next(one["metadata"]["name"] for one in api.items("Service", old.namespace) if one["spec"].get("clusterIP") == first.address)
+
+    def open(self, timeout: float) -> socket.socket:
+        spec = api.get("Service", self._namespace, self._name)["spec"]
+        if "externalName" in spec:
+            name, namespace = spec["externalName"].split(".")[:2]
+            spec = api.get("Service", namespace, name)["spec"]
+        self.address = spec["clusterIP"]
+        opened: socket.socket = super().open(timeout)
+        return opened
+
+
+class UnchangedWriter(Writer):
+    def __init__(self, old: OldCluster, suffix: str) -> None:
+        super().__init__(old, suffix, WRITE_SECONDS)
+        self._endpoint = ByName(old, suffix)
 
 
 class SwitchStory(unittest.TestCase):
@@ -73,7 +101,7 @@ class SwitchStory(unittest.TestCase):
     @contextlib.contextmanager
     def writing(self, suffix: str = "") -> Iterator[Writer]:
         """A client at the old address. No write that it was told had succeeded is lost at the end."""
-        with Writer(self.old, suffix, WRITE_SECONDS) as writer:
+        with UnchangedWriter(self.old, suffix) as writer:
             until("the first writes", lambda: writer.succeeded)
             yield writer
         self.assertEqual(writer.lost(), [])
@@ -83,17 +111,18 @@ class SwitchStory(unittest.TestCase):
         with self.writing(suffix) as writer, self.mover.at_a_terminal() as terminal:
             began = time.monotonic()
             self.questions = []
-            while "Do all clients use the new address" not in (asked := " ".join(terminal.until(QUESTION).split())):
+            while LAST_QUESTION not in (asked := " ".join(terminal.until(QUESTION).split())):
                 self.questions.append(asked)
                 self.secrets.look()
                 terminal.type("yes")
-            self.assertIn(f"{self.vault.name}-active", asked)
+            self.assertNotIn("CHANGE THIS FIRST", asked)
             now = time.monotonic()
             until("the old address to serve while a new server leads", lambda: writer.writes_since(now) >= 10)
-            writer.go_to(self.vault)
             terminal.type("yes")
             self.assertEqual(terminal.end(), 0)
-            self.assertEqual(terminal.shown.count("WHAT STILL POINTS AT THE OLD RELEASE"), 2)
+            now = time.monotonic()
+            until("the old address to serve without the old servers", lambda: writer.writes_since(now) >= 10)
+            writer.go_to(self.vault)
             gap: float = writer.gap_since(began)[0]
         self.assert_moved()
         return gap
@@ -106,9 +135,17 @@ class SwitchStory(unittest.TestCase):
         self.assertEqual({name.rpartition("-")[0] for name in self.vault.peers()}, {self.vault.name})
         self.assertEqual(self.old.pods(), [])
         after, stopped = self.objects(), f"StatefulSet {self.old.namespace}/{RELEASE}"
-        self.assertEqual([name for name, was in self.before.items() if after.get(name) != was], [stopped])
+        services = [name for name in self.before if name.startswith(f"Service {self.old.namespace}/") and not name.endswith("-internal")]
+        record = f"Secret {self.old.namespace}/sh.helm.release.v1.{RELEASE}.v1"
+        self.assertEqual([name for name, was in self.before.items() if after.get(name) != was and name != record], [stopped, *services])
+        self.assert_files_change_nothing()
         self.assertEqual([name for name in after if "-interim" in name or "-move-" in name or name.startswith("NetworkPolicy") and name.endswith("-move")], [])
         self.assert_secrecy()
+
+    def assert_files_change_nothing(self) -> None:
+        self.assertNotIn("moveFrom", self.vault.object()["spec"])
+        for way in ([], ["--server-side"]):
+            self.assertEqual(self.mover.kubectl("diff", *way, "-f", f"{self.vault.name}-manifests"), "")
 
     def assert_as_before(self) -> None:
         """Every object is as it was, and the old servers serve."""
@@ -131,5 +168,6 @@ class SwitchStory(unittest.TestCase):
         for what, value in values.items():
             self.secrets.know(what, value)
         self.secrets.hear("the command and its kubectl", self.mover.heard)
+        self.secrets.hear("the files for Git", "".join(path.read_text() for path in self.mover.directory.glob("*/*")))
         self.secrets.hear("the old namespace's ConfigMaps", api.dump(api.items("ConfigMap", self.old.namespace)))
         self.secrets.check()

@@ -104,6 +104,12 @@ class Mover:
             ended = subprocess.run([plugin.PROGRAM, *words], env=environment, capture_output=True, text=True, check=False)
         return " ".join((ended.stdout + ended.stderr).split())
 
+    def kubectl(self, *words: str) -> str:
+        """What kubectl prints in their directory, errors too."""
+        with self._started() as environment:
+            return subprocess.run(["kubectl", *words], env=environment, cwd=self.directory, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
+                                  text=True, check=False).stdout
+
     def kill_after(self, pattern: str, *words: str) -> None:
         """Runs it until a kubectl whose arguments and input match has ended."""
         ended = self.run("--yes", *words, KUBECTL=f"{KUBECTL}_cut", CUT_AFTER=pattern)

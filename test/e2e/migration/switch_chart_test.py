@@ -12,7 +12,7 @@ from dev.stage.clients import api, plugin
 from dev.stage.clients.cluster import VERSION
 from dev.stage.services import gitops
 from dev.stage.services.old_cluster import OldCluster
-from dev.stage.services.old_releases import PUBLIC_NAME, PublicName, Standalone
+from dev.stage.services.old_releases import PublicName, Standalone
 
 
 
@@ -42,7 +42,6 @@ class SwitchChart(Story, SwitchStory):
         api.create({"kind": "NetworkPolicy", "metadata": {"name": "neighbours", "namespace": old.namespace}, "spec": spec})
         self.begin(old)
         self.record(longest_gap_with_raft=self.switch("-active"))
-        self.assertEqual(self.vault.object()["spec"]["moveFrom"]["tlsServerName"], PUBLIC_NAME)
 
 
 if __name__ == "__main__":

@@ -1,15 +1,17 @@
 """Releases of OpenBao's chart with Raft switch by `kubectl baokeeper move`, or stay whole."""
 
 import sys
+import time
 
 from dev.stage.cases.switch_story import SwitchStory, wrong_key
 from dev.stage.clients import api, moving_in, plugin, secrecy
 from dev.stage.services.old_cluster import OldCluster
-from dev.stage.services.old_releases import PUBLIC_NAME, PublicName
+from dev.stage.services.old_releases import PublicName
+from dev.stage.waiting import until
 from test.live.live_story import LiveStory, main
 
 CREATED = r'apply .*"kind":"OpenBaoCluster"(?!.*move\.json)'
-PROMOTED = r'patch .*"promote"'
+LED_TO_NEW = r'patch service openbao-active .*"type":"ExternalName"'
 
 
 class Chart(LiveStory, SwitchStory):
@@ -47,7 +49,12 @@ class Chart(LiveStory, SwitchStory):
         print(f"  longest gap of the writer: {self.switch('-active'):.2f} s", flush=True)
         self.assertIn("This cannot be taken back", self.questions[-1])
         self.assertIn("cannot be taken back", self.ends(1, "--back", "--yes"))
+        edited, lost = (mover.directory / "vault-manifests" / name for name in ("cluster.yaml", "kept.yaml"))
+        edited.write_text(text := edited.read_text() + "# mine\n")
+        lost.unlink()
         self.assertIn("Moved: ", self.ends(0))
+        self.assertEqual(edited.read_text(), text)
+        self.assertIn("type: ExternalName", lost.read_text())
 
     def test_it_is_killed_after_each_change(self) -> None:
         mover = self.begin(PublicName(self.home).create())
@@ -58,22 +65,34 @@ class Chart(LiveStory, SwitchStory):
             writer.go_to(self.vault)
         print(f"  killed {kills} times", flush=True)
         self.assertGreater(kills, 12)
-        self.assertEqual(self.vault.object()["spec"]["moveFrom"]["tlsServerName"], PUBLIC_NAME)
         self.assert_moved()
 
     def test_it_goes_back_from_each_phase(self) -> None:
         mover = self.begin(OldCluster(self.home, "static").create())
         self.shut_in()
         with self.writing("-active"):
-            for pattern, phase in ((r"patch service", ""), (CREATED, ""), (CREATED, "AwaitingPromotion"), (PROMOTED, "AwaitingRelease")):
+            for pattern, phase in ((r"patch service", ""), (CREATED, ""), (CREATED, "AwaitingPromotion"), (LED_TO_NEW, "AwaitingRelease")):
                 mover.kill_after(pattern)
-                if phase:
+                if not phase:
+                    self.assertIn("run it again: kubectl baokeeper move openbao", mover.other("status", "-n", self.home))
+                else:
                     moving_in.wait_word(self.vault, phase)
                 if phase == "AwaitingRelease":
                     self.go_back_killed_after_each_change()
                 else:
                     self.ends(0, "--back")
                 self.assert_as_before()
+
+    def test_somebody_else_takes_it_back(self) -> None:
+        mover = self.begin(PublicName(self.home, "static").create())
+        with self.writing("-active") as writer:
+            mover.kill_after(LED_TO_NEW)
+            self.vault.change(upgrade={"requests": {"rollback": "by-hand"}})
+            self.ends(2)  # it leads the Services back, begins again, and finds nobody to answer
+            self.ends(0, "--back")
+            now = time.monotonic()
+            until("the old address to serve", lambda: writer.writes_since(now) >= 10)
+        self.assert_as_before()
 
     def test_what_the_checks_find(self) -> None:
         mover = self.begin(PublicName(self.home).create())
@@ -83,8 +102,10 @@ class Chart(LiveStory, SwitchStory):
         api.merge("StatefulSet", self.home, "openbao", keep("Delete"))
         claim = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}}
         api.create({"kind": "PersistentVolumeClaim", "metadata": {"name": "data-vault-0", "namespace": self.namespace}, "spec": claim})
+        (mover.directory / "vault-manifests").touch()
         said = self.ends(1, "--check")
-        for words in ("STOP OldVolumesKept", "STOP GreenNamesFree", "STOP TokenReviewAllowed", "--skip TokenReviewAllowed"):
+        (mover.directory / "vault-manifests").unlink()
+        for words in ("STOP Files", "STOP OldVolumesKept", "STOP GreenNamesFree", "STOP TokenReviewAllowed", "--skip TokenReviewAllowed"):
             self.assertIn(words, said)
         api.merge("StatefulSet", self.home, "openbao", keep("Retain"))
         api.delete("PersistentVolumeClaim", self.namespace, "data-vault-0")

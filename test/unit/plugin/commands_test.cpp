@@ -447,7 +447,8 @@ TEST_F(PluginCommands, StatusOfAllClustersAsksOnceAndForTheGroupAtTheSameTime) {
   list["items"] = kube::json::array{ready_cluster()};
   stage.kubectl.answer("get openbaoclusters.openbao.org --output=json", list);
   EXPECT_EQ(stage.run({"status"}), kDone);
-  EXPECT_EQ(stage.kubectl.lines.size(), 5U);  // three are about the operator
+  EXPECT_EQ(stage.kubectl.lines.size(),
+            6U);  // three are about the operator, and one about open moves
   EXPECT_EQ(stage.kubectl.times, 1);
   EXPECT_NE(stage.out.str().find("vault  Ready  3/3    2.6.2"), std::string::npos)
       << stage.out.str();

@@ -27,7 +27,7 @@ Result<Done> note_domain(Move& move, const json::value& stateful_set) {
                                     "--",
                                     "sh",
                                     "-c",
-                                    "cat /etc/resolv.conf"},
+                                    "[ ! -e /etc/resolv.conf ] || cat /etc/resolv.conf"},
                                    "read the domain of Kubernetes in pod " + move.old.pods.front());
   RETURN_IF_ERROR(settings);
   move.progress["domain"] = cluster_domain_in(*settings);
