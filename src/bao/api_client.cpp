@@ -4,6 +4,8 @@
 
 #include "baokeeper/base/server_report.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::bao {
 namespace {
 
@@ -235,8 +237,27 @@ async::Task<Result<std::vector<Mount>>> ApiClient::mounts(Endpoint at,
 }
 
 async::Task<Result<std::vector<std::string>>> ApiClient::namespaces(Endpoint at, Token token) {
-  auto request = read(std::move(at), "sys/namespaces?scan=true", std::move(token));
-  return ask(transport_, std::move(request), decode_namespaces);
+  auto scanned =
+      co_await ask(transport_, read(at, "sys/namespaces?scan=true", token), decode_namespaces);
+  if (!scanned.is(ErrorKind::Forbidden)) {
+    co_return scanned;
+  }
+  // The usual policy of an administrator is older than scan, so this asks level by level.
+  std::vector<std::string> found;
+  for (std::vector<std::string> waiting(1); !waiting.empty();) {
+    auto request = read(at, "sys/namespaces?list=true", token);
+    request.ns = std::move(waiting.back());
+    waiting.pop_back();
+    const std::string parent = request.ns.empty() ? "" : request.ns + "/";
+    const auto listed = co_await ask(transport_, std::move(request), decode_namespaces);
+    CO_RETURN_IF_ERROR(listed);
+    for (const std::string& name : *listed) {
+      found.push_back(parent + name);
+      waiting.push_back(found.back());
+    }
+  }
+  std::ranges::sort(found);
+  co_return found;
 }
 
 async::Task<Result<PluginCatalog>> ApiClient::plugin_catalog(Endpoint at, Token token) {

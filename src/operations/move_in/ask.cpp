@@ -163,7 +163,9 @@ async::Task<void> ask_before(bao::Client& bao,
     }
   }
   before.rights = answer_of(co_await bao.capabilities(at, token, needed_rights()));
-  before.mounts = answer_of(co_await servers::ask_mount_needs(bao, at, token));
+  auto mounts = co_await servers::ask_mount_needs(bao, at, token);
+  before.mounts_trouble = mounts ? "" : mounts.error().message;
+  before.mounts = answer_of(std::move(mounts));
   if (before.mounts) {
     before.cut_off =
         resources::why_mounts_are_cut_off(cluster, before.mounts->destinations, nullptr);

@@ -38,6 +38,7 @@ struct BeforeMove {
   std::optional<servers::PluginInventory> plugins;
   std::optional<std::vector<bao::Capabilities>> rights;
   std::optional<servers::MountNeeds> mounts{};
+  std::string mounts_trouble{};  // why those are absent
   std::string cut_off{};  // why new servers could not reach what those connect to; "" = they can
   std::optional<bool> may_review_tokens{};  // the new servers; asked only where a mount needs it
   std::optional<OldConfiguration> configuration{};

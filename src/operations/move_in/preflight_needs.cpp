@@ -13,6 +13,13 @@ namespace {
 using enum api::CheckVerdict;
 using phased::Finding;
 
+Finding mounts_unknown(const Observation& seen) {
+  const std::string& why = seen.before.mounts_trouble;
+  return {Unknown,
+          fmt::format("The mounts of the old servers could not be read{}.",
+                      why.empty() ? "" : ": " + why)};
+}
+
 /// A leader that cannot write to a device that was made over the API never becomes active.
 bool can_write(const Wish& wish, const bao::AuditDevice& device) {
   const std::string& file = device.file_path;
@@ -95,7 +102,7 @@ Finding check_plugins(const Observation& seen) {
 /// Such logins would fail from the moment that a new server leads.
 Finding check_token_review(const Observation& seen) {
   if (!seen.before.mounts) {
-    return {Unknown, "The mounts of the old servers could not be read."};
+    return mounts_unknown(seen);
   }
   const servers::MountNeeds& mounts = *seen.before.mounts;
   if (!mounts.review_with_pod.empty() && !seen.before.may_review_tokens.value_or(false)) {
@@ -120,7 +127,7 @@ Finding check_token_review(const Observation& seen) {
 
 Finding check_mounts_reachable(const Observation& seen) {
   if (!seen.before.mounts) {
-    return {Unknown, "The mounts of the old servers could not be read."};
+    return mounts_unknown(seen);
   }
   if (!seen.before.cut_off.empty()) {
     return {Refused, seen.before.cut_off};

@@ -116,6 +116,23 @@ CONTRACT_STORY(BaoInventory, AnswersAboutItsSealBeforeItIsInitialised) {
   EXPECT_TRUE(mounts.is(ErrorKind::Sealed));
 }
 
+CONTRACT_STORY(BaoInventory, NamesNamespacesWithoutTheRightToScan) {
+  const bool ready = co_await initialize_first();
+  CO_ASSERT_TRUE(ready);
+  const auto team = co_await put(0, "sys/namespaces/team", {});
+  const auto sub = co_await put(0, "sys/namespaces/sub", {}, "team");
+  EXPECT_EQ(team, 200);
+  EXPECT_EQ(sub, 200);
+  const bool enabled = co_await enable_jwt({{"*", {"read", "list"}}});
+  CO_ASSERT_TRUE(enabled);
+  const auto login =
+      co_await client().login_jwt(at(0), "jwt-operator", "operator", jwt("operator", "bao"));
+  CO_ASSERT_OK(login);
+  const auto listed = co_await client().namespaces(at(0), login->token);
+  CO_ASSERT_OK(listed);
+  EXPECT_EQ(*listed, (std::vector<std::string>{"team", "team/sub"}));
+}
+
 CONTRACT_STORY(BaoInventory, ReadsNoDeeperThanThePolicySays) {
   const bool ready = co_await initialize_first();
   CO_ASSERT_TRUE(ready);

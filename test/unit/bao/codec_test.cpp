@@ -388,6 +388,7 @@ CORO_TEST_F(CodecTest, NamespacesOfEveryDepth) {
   transport.answer(404, R"({"errors":[]})");
   transport.answer(404, R"({"errors":["no handler for route"]})");
   transport.answer(403, R"({"errors":["permission denied"]})");
+  transport.answer(403, R"({"errors":["permission denied"]})");
   const auto two = co_await client.namespaces(at, token);
   const auto empty = co_await client.namespaces(at, token);
   const auto none = co_await client.namespaces(at, token);
@@ -401,6 +402,17 @@ CORO_TEST_F(CodecTest, NamespacesOfEveryDepth) {
   EXPECT_TRUE(unknown.is(ErrorKind::NotFound));
   EXPECT_TRUE(forbidden.is(ErrorKind::Forbidden));
   EXPECT_EQ(transport.requests[0].path, "sys/namespaces?scan=true");
+}
+
+CORO_TEST_F(CodecTest, NamespacesAreListedForATokenThatMayNotScan) {
+  transport.answer(403, R"({"errors":["permission denied"]})");
+  transport.answer(200, R"({"data":{"keys":["team/"]}})");
+  transport.answer(200, R"({"data":{"keys":["sub/"]}})");
+  transport.answer(404, R"({"errors":[]})");
+  const auto two = co_await client.namespaces(at, token);
+  CO_ASSERT_OK(two);
+  EXPECT_EQ(*two, (std::vector<std::string>{"team", "team/sub"}));
+  EXPECT_EQ(transport.requests[3].ns, "team/sub");
 }
 
 CORO_TEST_F(CodecTest, PluginCatalogAndSeal) {
