@@ -128,7 +128,7 @@ class Mover:
     def fail_each_call(self, *words: str) -> tuple[int, Ended]:
         """Each call of kubectl fails once. Gives their number, and the end of the run that got through."""
         with tempfile.NamedTemporaryFile("r") as seen:
-            for _ in range(12):
+            for _ in range(4):
                 ended = self.run("--yes", *words, KUBECTL=f"{KUBECTL}_fails", FAIL_SEEN=seen.name)
                 if ended.returncode == 0:
                     break

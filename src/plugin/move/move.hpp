@@ -29,7 +29,7 @@ struct Finding {
 using Findings = std::vector<Finding>;
 
 struct Move {
-  World& world;
+  World& world;  // whose kubectl is patient
   const Request& request;
 
   std::string release{};  // "" where --address names the servers
@@ -83,9 +83,6 @@ std::string command_again(const Move& move, std::string_view more = {});
 // Kubernetes (objects.cpp)
 
 Error stopped(std::string words);
-/// Runs it again for a while where kubectl fails without a refusal, as when the API server
-/// restarts or a connection breaks. So the call has to be one that may have its effect twice.
-Answer run_patiently(Move& move, const Call& call);
 /// kubectl in that namespace. `what` is what it is to do, such as "stop the old servers".
 Result<std::string> kubectl_in(Move& move,
                                const std::string& namespace_,

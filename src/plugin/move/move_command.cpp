@@ -3,6 +3,7 @@
 #include "../at_work.hpp"
 #include "../commands/follow.hpp"
 #include "../kubectl/api_group.hpp"
+#include "../kubectl/patient.hpp"
 #include "../run.hpp"
 #include "../view.hpp"
 #include "addresses/addresses.hpp"
@@ -273,7 +274,9 @@ int run_move(World& world, const Request& request) {
   if (const std::string words = moving::misuse_of(request); !words.empty()) {
     return fail(world, words, kMistyped);
   }
-  moving::Move move{world, request, request.names.empty() ? "" : request.names.front()};
+  PatientKubectl kubectl(world);
+  World patient = kubectl.world();
+  moving::Move move{patient, request, request.names.empty() ? "" : request.names.front()};
   const auto played = moving::play_move(move);
   if (played || !move.begun || !move.keeps_mover) {
     stop_mover(move);

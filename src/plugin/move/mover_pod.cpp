@@ -198,7 +198,7 @@ Result<Object> run_step_at(Move& move,
     call.words.push_back("--namespace=" + place.namespace_);
   }
   call.words.insert(call.words.end(), {"--", place.program, "mover", step});
-  const Answer answer = run_patiently(move, call);
+  const Answer answer = move.world.kubectl.run(std::vector(1, call)).front();
   const auto parsed = kube::parse_or_null(answer.out);
   if (!parsed.is_object()) {
     const std::string words =

@@ -1,55 +1,19 @@
 // The move's calls of kubectl. Each names its namespace, because a move works in two.
 #include "../commands/follow.hpp"
+#include "../kubectl/patient.hpp"
 #include "move.hpp"
 
 #include "baokeeper/base/sentences.hpp"
-
-#include <algorithm>
 
 namespace baokeeper::plugin::moving {
 namespace {
 
 constexpr std::chrono::milliseconds kLookPause{250};
 constexpr std::chrono::seconds kSilentWait{5};
-/// An API server that restarts is away for less.
-constexpr std::chrono::seconds kApiServerAway{30};
-
-/// The ways to fail are countless, and those to refuse are few.
-bool is_refusal(const Answer& answer) {
-  constexpr int kNoKubectl = 127;
-  constexpr std::string_view kRefusals[] = {"(Forbidden)",
-                                            "(NotFound)",
-                                            "(AlreadyExists)",
-                                            "(Conflict)",
-                                            "(BadRequest)",
-                                            "(Invalid)",
-                                            " is forbidden",
-                                            " is invalid",
-                                            " not found",
-                                            "have a resource type",
-                                            "no matches for kind",
-                                            "command terminated with exit code"};
-  // A step of the mover that fails says why on its output.
-  return answer.code == kNoKubectl || answer.out.starts_with(R"({"failure":)") ||
-         std::ranges::any_of(
-             kRefusals, [&](std::string_view words) { return chart::has_text(answer.err, words); });
-}
 
 }  // namespace
 
 Error stopped(std::string words) { return make_error(ErrorKind::Invalid, std::move(words)); }
-
-Answer run_patiently(Move& move, const Call& call) {
-  std::optional<Time> end;
-  for (auto pause = kLookPause;; pause *= 2) {
-    Answer answer = move.world.kubectl.run(std::vector(1, call)).front();
-    end = end.value_or(move.world.now() + kApiServerAway);
-    if (answer.ok() || is_refusal(answer) || move.world.now() >= *end) {
-      return answer;
-    }
-    move.world.wait(std::min<std::chrono::milliseconds>(pause, kSilentWait));
-  }
-}
 
 Object named_object(const kube::Resource& resource, std::string name, std::string namespace_) {
   return {{"apiVersion", resource.api_version()},
@@ -69,7 +33,7 @@ Result<std::string> kubectl_in(Move& move,
   if (!namespace_.empty()) {
     words.insert(std::ranges::find(words, "--"), "--namespace=" + namespace_);
   }
-  Answer answer = run_patiently(move, {std::move(words), std::move(input)});
+  Answer answer = move.world.kubectl.run(std::move(words), std::move(input));
   if (answer.ok()) {
     return std::move(answer.out);
   }

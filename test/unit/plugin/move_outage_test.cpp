@@ -1,4 +1,5 @@
 // What the plugin gives the mover pod for an outage, and how it bears a kubectl that fails.
+#include "kubectl/patient.hpp"
 #include "move/vault/from_vault.hpp"
 #include "played_kubectl.hpp"
 
@@ -24,7 +25,9 @@ struct MoveOutage : testing::Test {
 
   Stage stage;
   Request request;
-  Move move{stage.world, request, "vault"};
+  PatientKubectl kubectl{stage.world};
+  World world = kubectl.world();
+  Move move{world, request, "vault"};
   Object server = object(R"({"metadata": {"name": "vault-1"}, "spec": {"nodeName": "node-7",
     "securityContext": {"runAsUser": 1234, "fsGroup": 1000},
     "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "data-vault-1"}},

@@ -51,15 +51,14 @@ Result<std::string> run_script(Move& move,
                                const std::string& pod,
                                const std::string& container,
                                const std::string& script) {
-  const Answer answer = run_patiently(move,
-                                      {{"exec",
-                                        "--namespace=" + move.old.namespace_,
-                                        "--container=" + container,
-                                        pod,
-                                        "--",
-                                        "/bin/sh",
-                                        "-ec",
-                                        script}});
+  const Answer answer = move.world.kubectl.run({"exec",
+                                                "--namespace=" + move.old.namespace_,
+                                                "--container=" + container,
+                                                pod,
+                                                "--",
+                                                "/bin/sh",
+                                                "-ec",
+                                                script});
   if (!answer.ok()) {
     return stopped("A command in pod " + pod + " failed: " + last_words(answer.err) + ".");
   }
