@@ -53,9 +53,9 @@ class ManyLeases(http.server.BaseHTTPRequestHandler):
 
 
 class ManySecrets(http.server.BaseHTTPRequestHandler):
-    """Stands for a Vault with 100,000 secrets in 2,000 folders, of which `server.harmed` has lost the last."""
+    """Stands for a Vault with 100,000 secrets in 2,000 folders, which loses the last one once it is `harmed`."""
 
-    protocol_version, wbufsize = "HTTP/1.1", -1
+    protocol_version, wbufsize, harmed = "HTTP/1.1", -1, False
     ANSWERS = {
         "sys/health": {"standby": False, "cluster_id": "c"},
         "sys/auth": {"data": {"token/": {"type": "token"}}},
@@ -65,7 +65,7 @@ class ManySecrets(http.server.BaseHTTPRequestHandler):
 
     def do_GET(self):
         path = self.path.removeprefix("/v1/")
-        answer, harmed = self.ANSWERS.get(path), self.server.harmed and "-1999/" in path
+        answer, harmed = self.ANSWERS.get(path), self.harmed and "-1999/" in path
         if not answer and path.startswith("kv/metadata/"):
             version = 2 if harmed and path.endswith("-48") else 3
             keys = {"keys": [f"credentials-{n:02}" for n in range(50 - harmed)]}
@@ -220,8 +220,8 @@ class Inventories(unittest.TestCase):
         server = self.enterContext(http.server.ThreadingHTTPServer(("127.0.0.1", 0), ManySecrets))
         threading.Thread(target=server.serve_forever, daemon=True).start()
         self.addCleanup(server.shutdown)
-        order, server.harmed = {"addresses": [f"http://127.0.0.1:{server.server_port}"], "live": True}, False
-        before, server.harmed = mover_step.run("inventory", order)["inventory"], True
+        order, ManySecrets.harmed = {"addresses": [f"http://127.0.0.1:{server.server_port}"], "live": True}, False
+        before, ManySecrets.harmed = mover_step.run("inventory", order)["inventory"], True
         self.assert_said(
             words(mover_step.run("compare", {**order, "before": before}), "Blocks", "Warning"),
             "application-1999/credentials-48 in kv/ has current version 2 instead of 3",
