@@ -151,7 +151,7 @@ async::Task<Result<Done>> stop_standbys(Outage& outage, Release& release) {
 async::Task<Result<Done>> stop_release(Outage& outage) {
   auto release = co_await find_release(outage);
   CO_RETURN_IF_ERROR(release);
-  report(outage, api::outage::kSwitching, "Vault is stopped, the standbys first.");
+  report(outage, api::outage::kSwitching, "Vault is being stopped.");
   auto done = co_await stop_standbys(outage, *release);
   CO_RETURN_IF_ERROR(done);
   done = co_await end_pods(outage, std::vector(1, old_pods(outage)[release->leader]));

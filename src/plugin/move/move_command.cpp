@@ -293,7 +293,8 @@ int run_move(World& world, const Request& request) {
     ways += "\nTo take the move back: " + command_again(move, "--back");
   }
   if (kube::text_at(move.progress, {"files", "stage"}) == "Serving" && !request.has("back") &&
-      move.begun && !kube::flag_at(move.progress, {moving::kMoveDone})) {
+      move.begun && !kube::flag_at(move.progress, {"vault", "released"}) &&
+      !kube::flag_at(move.progress, {"join", "released"})) {
     ways.insert(0,
                 "\nThe old server is stopped, and the interim server has taken its place. --back "
                 "loses what is written to that, so decide soon.");

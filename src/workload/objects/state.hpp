@@ -20,6 +20,7 @@ struct ReferencesMemory {
   std::string unusable{};  // a sentence about the first that keeps pods from starting
   std::string trust_hash{};
   std::optional<std::chrono::system_clock::time_point> certificate_ends{};
+  std::chrono::system_clock::duration certificate_notice{};  // how long before that it is reported
 };
 
 /// Kept between passes.

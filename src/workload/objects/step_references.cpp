@@ -91,6 +91,9 @@ async::Task<bool> read_references(Pass& pass, std::vector<Reference> references)
       bundles += pki::only_certificates(pem.reveal());
     } else if (const auto certificate = pki::parse_certificate(pem.reveal())) {
       found.certificate_ends = certificate->not_after;
+      // cert-manager renews with a third of the lifetime left, which may be a few days.
+      found.certificate_notice = std::min<std::chrono::system_clock::duration>(
+          kRenewalNotice, (certificate->not_after - certificate->not_before) / 4);
     }
   }
   constexpr std::size_t kTrustDigits = 16;
@@ -115,7 +118,7 @@ void report_references(Pass& pass, const ReferencesMemory& known) {
                  "The certificate in the Secret of spec.tls.publicSecretName has expired, so "
                  "clients refuse it. Renew it; the servers load the new one by themselves.");
   } else if (known.certificate_ends &&
-             *known.certificate_ends - pass.services.clock.wall_now() < kRenewalNotice) {
+             *known.certificate_ends - pass.services.clock.wall_now() < known.certificate_notice) {
     pass.problem(
         "TLSCertificateExpiring",
         fmt::format("tls.crt of Secret {} expires at {}. Put a new one there before; the operator "

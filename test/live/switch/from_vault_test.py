@@ -427,7 +427,7 @@ class Interruptions(VaultStory):
         self.release()
         with self.person().at_a_terminal() as first:
             first.agree()
-            first.until("Vault is stopped")
+            first.until("Next, Vault is stopped")
             self.assert_moved(self.person().run("--yes"))
             first.agree()
             self.assertNotEqual(first.end(), 0)

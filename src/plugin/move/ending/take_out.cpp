@@ -225,8 +225,12 @@ Result<json::array> set_ownership(Move& move, bool of_release) {
     failed.emplace_back(without_record(move));
   }
   const auto titles = of_release ? std::vector<std::string>() : members_of(kept, "title");
-  const auto rewritten = unless_accepted(
-      move, records ? rewrite_helm_records(move, *records, titles) : records.error(), failed);
+  auto written = records ? rewrite_helm_records(move, *records, titles) : records.error();
+  if (!written && records) {  // a write whose answer was lost is in conflict with its repetition
+    const auto again = read_helm_records(move, kept);
+    written = again ? rewrite_helm_records(move, *again, titles) : written;
+  }
+  const auto rewritten = unless_accepted(move, written, failed);
   RETURN_IF_ERROR(rewritten);
   for (const auto& entry : kube::array_at(kept, {"objects"})) {
     const Object& marks = kube::object_at(entry.as_object(), {"marks"});
