@@ -8,6 +8,7 @@ import tempfile
 import unittest
 
 from dev.sandbox import world
+from dev.sandbox.volumes import CLAIMS
 from dev.stage.clients import api, from_vault, move_command
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION, Cluster
 from dev.stage.clients.openbao import Endpoint
@@ -320,11 +321,10 @@ class NotShutIn(live_story.LiveStory):
 class WithoutThePlugin(VaultStory):
     """The command is killed as soon as the mover pod has its order. One side serves again by itself."""
 
-    def kill_at_the_outage(self, **how):
+    def busy_release(self, **how):
         old = self.release(beside=True, **how)
         self.mover = self.person()
         self.clients = self.enterContext(from_vault.BusyClients(old))
-        self.first = {pod["metadata"]["uid"] for pod in old.pods()}
         return old
 
     def await_the_end(self):
@@ -334,27 +334,28 @@ class WithoutThePlugin(VaultStory):
         print(f"without service at the old address: {self.clients.gap():.1f} s")
 
     def test_the_new_cluster_serves(self):
-        old = self.kill_at_the_outage(replicas=3)
+        old = self.busy_release(replicas=3)
         self.mover.kill_after("mover drive")
         self.await_the_end()
         self.assertEqual(old.pods(), [])
         self.assert_moved(self.mover.run("--yes"))
 
     def test_vault_serves_by_a_majority_where_the_restore_does_not_begin(self):
-        old = self.kill_at_the_outage(replicas=3)
+        old = self.busy_release(replicas=3)
         self.mover.kill_after("mover drive")
         with world.without_operator():
             until("Vault to be off", lambda: not old.pods())
             # Its first server cannot come back.
-            api.merge("PersistentVolumeClaim", self.namespace, "data-vault-0", {"metadata": {"finalizers": ["example.com/held"]}})
-            api.delete("PersistentVolumeClaim", self.namespace, "data-vault-0")
+            claim = api.get("PersistentVolumeClaim", self.namespace, "data-vault-0")
+            for entry in ("vault.db", "raft/raft.db"):
+                (CLAIMS / claim["metadata"]["uid"] / entry).unlink()
             self.clients.await_service(120)
         self.await_the_end()
         self.assertFalse(self.vault.status().get("initialized"))
         self.assertEqual(self.kept.prove(old.leader_endpoint()), [])
 
     def test_vault_serves_where_the_new_cluster_is_deleted(self):
-        old = self.kill_at_the_outage()
+        old = self.busy_release()
         self.mover.kill_after("mover drive")
         until("Vault to be off", lambda: not old.pods(), every=0.05)
         self.vault.delete()
@@ -364,7 +365,7 @@ class WithoutThePlugin(VaultStory):
         self.assert_no_rights()
 
     def test_each_call_of_kubectl_fails_in_turn(self):
-        self.kill_at_the_outage(storage="file")  # which has both outages
+        self.busy_release(storage="file")  # which has both outages
         failures, ended = self.mover.fail_each_call()
         self.assertGreater(failures, 80)
         self.assert_moved(ended)
