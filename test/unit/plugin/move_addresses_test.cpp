@@ -122,6 +122,17 @@ TEST_F(MoveAddresses, WhatCannotBeKeptIsSaid) {
   }
 }
 
+TEST_F(MoveAddresses, ARouteMustNotKnowThePodsPortByNumber) {
+  const std::vector<Object> services(
+      1,
+      service("bao", "selector: {app: bao}, ports: [{name: https, port: 8200, targetPort: 8200}]"));
+  EXPECT_EQ(renumbered_port(plan(services).services, "bao", "8200"), "https");
+  EXPECT_FALSE(renumbered_port(plan(services).services, "bao", "https"));
+  EXPECT_FALSE(renumbered_port(plan(services).services, "shop", "8200"));
+  move.manifest = yaml_object("spec: {tls: {enabled: false}}");
+  EXPECT_FALSE(renumbered_port(plan(services).services, "bao", "8200"));
+}
+
 TEST_F(MoveAddresses, TheNewClusterGetsNoSecondEntrance) {
   const Object imported = yaml_object(
       "spec: {ingress: {host: a.example.org}, service: {type: LoadBalancer, nodePort: 31000, "

@@ -4,10 +4,12 @@
 //   addresses.services  {name, forward, back} for each Service that is kept
 //   addresses.others    {name, back} for each that ends with the old servers
 //   addresses.changes   what clients have to change all the same, in whole sentences
+//   addresses.notes     differences that few clients notice
 //   addresses.refuses   whether the new servers would fail clients that have changed nothing
 #pragma once
 
 #include "../move.hpp"
+#include "service_plan.hpp"
 
 namespace baokeeper::plugin::moving {
 
@@ -27,6 +29,8 @@ Result<Done> lead_to_any_old(Move& move);
 /// They are as they were.
 Result<Done> lead_to_old(Move& move);
 
+/// The plan for the Services as they are now.
+Result<ServicePlan> look_at_services(Move& move, const Object& stateful_set);
 /// The release's own StatefulSet, also where `move.old` describes an interim server by now. An
 /// empty object where it is gone.
 Result<Object> read_release_set(Move& move);

@@ -20,7 +20,8 @@ constexpr std::string_view kPodNameLabel = "statefulset.kubernetes.io/pod-name";
 
 bool selects_old_servers(Object selector, const Object& stateful_set) {
   const std::string pod(kube::text_at(selector, {kPodNameLabel}));
-  const bool is_of_one = pod.substr(0, pod.rfind('-')) == kube::key_of(stateful_set).name;
+  const bool is_of_one =
+      !pod.empty() && pod.substr(0, pod.rfind('-')) == kube::key_of(stateful_set).name;
   // The servers and their StatefulSet set these on the pods, so the template lacks them.
   for (const std::string product : {"vault-", "openbao-"}) {
     for (const auto* state : {"active", "initialized", "sealed", "perf-standby", "version"}) {
@@ -265,6 +266,24 @@ ServicePlan plan_services(const Move& move,
     plan.changes.push_back(std::move(why));
   }
   return plan;
+}
+
+std::optional<std::string> renumbered_port(const json::array& services,
+                                           std::string_view service,
+                                           std::string_view number) {
+  for (const auto& item : services) {
+    const Node entry{&item, {}, {}};
+    for (const Node& before : entry["back.spec.ports"].items()) {
+      for (const Node& after : entry["forward.spec.ports"].items()) {
+        if (entry["name"].text() == service && before["port"].text() == after["port"].text() &&
+            before["targetPort"].text() == number && after["targetPort"].text() != number &&
+            before["name"].text() != number) {
+          return before["name"].text();
+        }
+      }
+    }
+  }
+  return std::nullopt;
 }
 
 Object without_leader_label(Object back) {

@@ -5,6 +5,8 @@
 
 #include "baokeeper/api/cluster.hpp"
 
+#include <optional>
+
 namespace baokeeper::plugin::moving {
 
 /// As addresses.hpp describes the record.
@@ -28,6 +30,12 @@ ServicePlan plan_services(const Move& move,
                           const std::vector<Object>& services,
                           const Object& stateful_set,
                           const std::string& domain);
+
+/// The name of the port of `service` that leads to the pods' port `number` and will lead to
+/// another. `services`: those of a plan.
+std::optional<std::string> renumbered_port(const json::array& services,
+                                           std::string_view service,
+                                           std::string_view number);
 
 /// The patch `back`, but for the label that only a leader has.
 Object without_leader_label(Object back);
