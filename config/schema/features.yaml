@@ -249,8 +249,8 @@ move-in:
   tests: [e2e/migration/move_in_test.py, e2e/migration/imported_test.py, live/switch/chart_test.py]
   serious: true
   found: >-
-    Clients need a new address. If most voters are lost while old and new servers share the votes, the operator
-    cannot recover the quorum.
+    After a move by hand, clients need a new address. If most voters are lost while old and new servers share the
+    votes, the operator cannot recover the quorum.
   never: A cloud's seal
 take-over:
   title: Taking over from the Go operator
@@ -274,9 +274,8 @@ move-with-outage:
   tests: [e2e/migration/switch_vault_test.py, e2e/migration/switch_chart_test.py, e2e/migration/switch_clients_test.py, live/switch/from_vault_test.py]
   serious: true
   found: >-
-    The move of a busy Vault gives up after an outage, and so does that of three servers if kubectl is slow. The
-    outage lasts while your machine is away. Clients need a new address. A stranger lost writes when Helm restarted
-    the old server; that is mended.
+    At an address, a busy Vault does not move, and clients need a new address. If the mover pod and the command are
+    both lost during the outage, it lasts until the command runs again.
   never: A cloud's seal; external plugins
 configuration:
   title: Policies, mounts and roles from Git

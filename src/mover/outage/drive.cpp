@@ -3,7 +3,7 @@
 #include "../vault/snapshots.hpp"
 #include "outage.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 #include "baokeeper/kube/http_api.hpp"
 
 #include <charconv>

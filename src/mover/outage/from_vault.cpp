@@ -9,7 +9,7 @@
 #include "outage.hpp"
 
 #include "baokeeper/api/labels.hpp"
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 #include "baokeeper/async/task_group.hpp"
 
 namespace baokeeper::mover {

@@ -2,7 +2,7 @@
 #include "../vault/quotas.hpp"
 #include "outage.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/base/url.hpp"
 

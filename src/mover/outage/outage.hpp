@@ -22,8 +22,8 @@ struct Outage {
   Tools& tools;
   kube::Api& api;
   json::object order;
-  /// What the plugin reads: `run`, `task`, `stage` (api/move_outage.hpp), the `words` to show, and
-  /// after a failure `why`.
+  /// What the plugin reads: `run`, `task`, `stage` (api/restore_from/move_outage.hpp), the `words`
+  /// to show, and after a failure `why`.
   json::object state{};
 };
 

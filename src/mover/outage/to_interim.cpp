@@ -6,7 +6,7 @@
 // Services select it, the OIDC `issuers` to write again, and whether it has `served` already.
 #include "outage.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 
 namespace baokeeper::mover {
 namespace {

@@ -5,7 +5,7 @@
 #include "quotas.hpp"
 #include "snapshots.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 #include "baokeeper/async/task_group.hpp"
 #include "baokeeper/inventory/reader.hpp"
 

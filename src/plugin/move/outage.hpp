@@ -4,13 +4,13 @@
 
 #include "move.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 
 namespace baokeeper::plugin::moving {
 
 /// How the last outage in the mover pod has ended.
 struct Outcome {
-  std::string stage{};  // api/move_outage.hpp; "" where that pod has had none
+  std::string stage{};  // api/restore_from/move_outage.hpp; "" where that pod has had none
   std::string why{};    // it failed
   Object state{};
 

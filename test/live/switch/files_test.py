@@ -150,7 +150,7 @@ class Files(LiveStory, SwitchStory):
         with self.writing(), mover.at_a_terminal() as terminal:
             while LAST_QUESTION not in " ".join(terminal.until(QUESTION).split()):
                 terminal.type("yes")
-            self.assertNotIn("WHEN YOU ARE CONTENT", terminal.shown)
+            self.assertNotIn("LEFT TO DO", terminal.shown)
             api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 1}})
             pod = until("the old pod", lambda: api.get("Pod", self.home, "openbao-0"))
             self.assertEqual(pod["spec"]["schedulingGates"], [{"name": "openbao.org/moved"}])

@@ -6,6 +6,7 @@
 
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 
 #include <algorithm>
 
@@ -82,7 +83,7 @@ std::vector<std::string> policies_in_the_way(const Move& move,
       joining::api_port(move.old),
       "http https"};
   PolicyTarget after{move.namespace_,
-                     kube::object_at(cluster.spec, {"podMetadata", "labels"}),
+                     object_at(cluster.spec, schema::kSpec.podMetadata.labels),
                      arrival_port(cluster),
                      api::has_public_listener(cluster) ? "public acme" : "api"};
   after.labels = merge_patched(after.labels, active_labels(move));
@@ -91,8 +92,8 @@ std::vector<std::string> policies_in_the_way(const Move& move,
                              move.namespace_;
   const bool has_own = api::policy_mode(cluster) != api::PolicyMode::Disabled;
   const bool own_admits =
-      has_own && (!kube::array_at(cluster.spec, {"network", "trustedIngressPeers"}).empty() ||
-                  any_opens(kube::array_at(cluster.spec, {"network", "ingressRules"}), after));
+      has_own && (!array_at(cluster.spec, schema::kSpec.network.trustedIngressPeers).empty() ||
+                  any_opens(array_at(cluster.spec, schema::kSpec.network.ingressRules), after));
   const auto admits = [](const Object& policy, const PolicyTarget& servers) {
     return guards(policy, servers) &&
            any_opens(kube::array_at(policy, {"spec", "ingress"}), servers);

@@ -4,7 +4,7 @@
 #include "raft_config.hpp"
 #include "scripts.hpp"
 
-#include "baokeeper/api/move_outage.hpp"
+#include "baokeeper/api/restore_from/move_outage.hpp"
 #include "baokeeper/base/base64.hpp"
 
 #include <algorithm>
