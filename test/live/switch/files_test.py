@@ -128,7 +128,8 @@ class Files(LiveStory, SwitchStory):
         def write_to_the_old_server(value: str) -> None:
             api.merge("StatefulSet", self.home, "openbao", {"spec": {"replicas": 1, "template": {"spec": {"schedulingGates": None}}}})
             self.old.unseal(0)
-            self.assertTrue(self.old.write(self.old.servers()["openbao-0"], "meanwhile", value))
+            server = self.old.servers()["openbao-0"]  # the interim server leads, too
+            until("a write", lambda: server.call("PUT", "kv/meanwhile", {"value": value}, self.old.token())[0] == 204, 30)
 
         mover.kill_after(r'"Starting\\"')
         write_to_the_old_server("first")
@@ -147,7 +148,7 @@ class Files(LiveStory, SwitchStory):
 
     def test_a_helm_upgrade_starts_no_old_server(self) -> None:
         mover = self.begin(Standalone(self.home, "static").create())
-        with self.writing(), mover.at_a_terminal() as terminal:
+        with self.writing() as writer, mover.at_a_terminal() as terminal:
             while LAST_QUESTION not in " ".join(terminal.until(QUESTION).split()):
                 terminal.type("yes")
             self.assertNotIn("LEFT TO DO", terminal.shown)
@@ -157,6 +158,7 @@ class Files(LiveStory, SwitchStory):
             stays("it does not run", lambda: not api.at(api.get("Pod", self.home, "openbao-0"), "status", "podIP"), 3, 0.5)
             terminal.type("no")
             self.assertEqual(terminal.end(), 1)
+            writer.go_to(self.vault)  # which leads by now
         self.ends(0, "--back", "--yes")
         self.assert_as_before()
 
