@@ -44,6 +44,12 @@ async::Task<Result<Done>> lead_services(Outage& outage, bool dry_run) {
 
 /// Each change of the switch once as a dry run, so that no admission policy refuses it later.
 async::Task<Result<Done>> try_changes(Outage& outage) {
+  const auto cluster = co_await read_object(outage, new_cluster(outage));
+  CO_RETURN_IF_ERROR(cluster);
+  if (const auto restored = is_restored(*cluster); !restored || !is_unused(*cluster)) {
+    co_return restored ? make_error(ErrorKind::Conflict, "The new cluster is not empty any more.")
+                       : restored.error();
+  }
   auto done = co_await patch_object(outage, new_cluster(outage), restore_waits(false), true);
   CO_RETURN_IF_ERROR(done);
   if (!old_pods(outage).empty()) {

@@ -13,8 +13,8 @@
 namespace baokeeper::mover {
 namespace {
 
-/// An API server that restarts is away for less. New rights and network policies need a moment,
-/// too.
+/// New network policies and rights need a moment. Once something has stopped, neither side can be
+/// made to serve without the API server, so it is awaited for as long as the way back may take.
 constexpr int kApiPatienceSeconds = 30;
 constexpr int kRightsPatienceSeconds = 5;
 constexpr std::chrono::milliseconds kAskAgain{250};
@@ -29,7 +29,8 @@ constexpr std::chrono::seconds kSealedTooLong{20};
 using ApiRequest = std::function<async::Task<Result<json::object>>()>;
 
 async::Task<Result<json::object>> ask_api(Outage& outage, kube::Ref ref, ApiRequest request) {
-  const auto end = in_seconds(outage, kApiPatienceSeconds);
+  const bool is_preparing = text_at(outage.state, {"stage"}) == api::outage::kPreparing;
+  const auto end = in_seconds(outage, is_preparing ? kApiPatienceSeconds : kReviveSeconds);
   const auto end_of_refusals = in_seconds(outage, kRightsPatienceSeconds);
   for (;;) {
     auto answer = co_await request();

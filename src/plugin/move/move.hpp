@@ -176,6 +176,10 @@ Findings check_secrets(Move& move);
 /// Creates them in the new namespace, but for the three Secrets of spec.moveFrom.
 Result<Done> provide_secrets(Move& move);
 
+// Quotas (room.cpp)
+
+Findings check_room(Move& move);
+
 // File and PebbleDB storage (files/)
 
 Findings check_files(Move& move);

@@ -49,6 +49,7 @@ Result<Done> check_all(Move& move, Findings found) {
   }
   add(check_addresses(move));
   add(check_directory(move));
+  add(check_room(move));
   add(check_files(move));
   add(move.old.vault ? check_vault(move) : check_join(move));
   add(check_keys(move));

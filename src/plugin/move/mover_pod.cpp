@@ -5,6 +5,7 @@
 #include "move.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 namespace baokeeper::plugin::moving {
@@ -12,6 +13,8 @@ namespace {
 
 /// As long as the pod lives. With a limit, kubectl's words about exit codes stay off the terminal.
 constexpr std::chrono::hours kStepLimit{24};
+/// A pod whose node has died does not answer, and clients may be waiting.
+constexpr std::chrono::seconds kLookLimit{20};
 constexpr int kMoverUser = 1000;
 
 constexpr std::string_view kMoverPod = R"({
@@ -79,6 +82,11 @@ Result<Done> create_mover(Move& move, Object pod) {
     kube::make_at(pod, {"spec", "securityContext"}).erase("runAsUser");  // OpenShift chooses it
     made = create();
   }
+  if (!made && chart::has_text(made.error().message, "ephemeral-storage")) {  // a quota, or a limit
+    Object& container = kube::make_at(pod, {"spec"})["containers"].as_array().front().as_object();
+    kube::make_at(container, {"resources", "requests"}).erase("ephemeral-storage");
+    made = create();
+  }
   // The first of two attempts may have had its effect.
   return made || chart::has_text(made.error().message, "already exists") ? Result<Done>(Done{})
                                                                          : made.error();
@@ -101,6 +109,16 @@ Result<std::string> tend_mover(Move& move, const Object& wanted, bool& created) 
     created = done.ok();
   } else if (kube::label_of(*pod, "app.kubernetes.io/name") != "baokeeper-mover") {
     return stopped("The move needs the name of pod " + name + ", which is somebody else's.");
+  } else if (lost_since(*pod)) {
+    // No kubelet would confirm its end. If it is only cut off, it has lost its rights on return.
+    const auto removed =
+        kubectl_in(move,
+                   move.mover_namespace,
+                   {"delete", "pod/" + name, "--force", "--grace-period=0", "--ignore-not-found"},
+                   "delete pod " + name + ", whose node does not respond");
+    RETURN_IF_ERROR(removed);
+    created = false;
+    return "Pod " + name + " is made again.";
   } else if (ended || (!created && wanted.at("spec").at("volumes").as_array().size() >
                                        kube::array_at(*pod, {"spec", "volumes"}).size())) {
     // That of an earlier release of the plugin cannot carry an outage through.
@@ -193,7 +211,7 @@ Result<Object> run_step_at(Move& move,
                            const Object& order) {
   Call call{{"exec", place.pod, "--container=" + place.container, "--stdin"},
             json::serialize(order),
-            kStepLimit};
+            step == "outage" ? kLookLimit : kStepLimit};
   if (!place.namespace_.empty()) {
     call.words.push_back("--namespace=" + place.namespace_);
   }

@@ -18,6 +18,9 @@ namespace stage = api::outage;
 /// Beyond the limits in the order: for the way back.
 constexpr std::chrono::seconds kTokenReserve{3600};
 
+/// Kubernetes takes less than a minute to notice that a node has died.
+constexpr std::chrono::seconds kNodeLost{120};
+
 std::string rights_name(const Move& move) { return record_name(move) + "r"; }
 
 void allow(json::array& rules,
@@ -147,7 +150,8 @@ class OutageFollower {
                             " runs, it goes on by itself until one side serves.");
     }
     if (!run_.empty() && kube::text_at(state_, {"run"}) != run_) {
-      return stopped("Pod " + move_.mover_pod + " has not taken the order.");
+      return Outcome{.why = "Pod " + move_.mover_pod +
+                            (lost_ ? " was lost." : " has not taken the order.")};
     }
     std::string why = printable(kube::text_at(state_, {"why"}));
     if (const auto log = kube::text_at(state_, {"log"}); !log.empty()) {
@@ -159,7 +163,15 @@ class OutageFollower {
  private:
   Result<std::string> look() {
     auto state = run_step(move_, "outage", {});
+    if (state.is(ErrorKind::Unknown) && move_.world.now() < heard_ + kNodeLost) {
+      // If the pod is gone, the one in its place has had no outage, and the objects tell the rest.
+      const auto started = start_mover(move_);
+      RETURN_IF_ERROR(started);
+      lost_ = true;
+      return state.error().message;
+    }
     RETURN_IF_ERROR(state);
+    heard_ = move_.world.now();
     state_ = std::move(*state);
     const bool running = kube::flag_at(state_, {"running"});
     // What an outage has said that ended before this run is no news.
@@ -196,6 +208,8 @@ class OutageFollower {
   std::string run_;
   bool go_back_;
   bool asked_ = false;
+  bool lost_ = false;  // the pod may be another one by now
+  Time heard_ = move_.world.now();
   bool listens_ = false;
   std::size_t told_ = 0;
   Object state_;

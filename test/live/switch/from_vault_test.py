@@ -1,6 +1,7 @@
 """`kubectl baokeeper move` brings a real Vault over with everything, and loses no acknowledged write."""
 
 import base64
+import json
 import os
 import subprocess
 import sys
@@ -344,8 +345,8 @@ class WithoutThePlugin(VaultStory):
         old = self.busy_release(replicas=3)
         self.mover.kill_after("mover drive")
         with world.without_operator():
-            until("Vault to be off", lambda: not old.pods())
-            # Its first server cannot come back.
+            until("the restore to be released", lambda: not self.vault.object()["spec"]["restoreFrom"]["wait"])
+            # Vault's first server cannot come back.
             claim = api.get("PersistentVolumeClaim", self.namespace, "data-vault-0")
             for entry in ("vault.db", "raft/raft.db"):
                 (CLAIMS / claim["metadata"]["uid"] / entry).unlink()
@@ -411,6 +412,21 @@ class Interruptions(VaultStory):
         self.assertEqual(subprocess.run(["pgrep", "-f", "mover drive"]).returncode, 1)
         self.assert_vault_serves()
         self.assertEqual(old.leader_endpoint().health()[0], 200)
+
+    def test_a_release_that_an_earlier_plugin_froze_and_stopped_goes_on(self):
+        old = self.release()
+        mover = self.person()
+        mover.kill_after('"wait":true')
+        record = json.loads(api.get("ConfigMap", old.namespace, "vault-move")["data"]["move.json"])
+        record["progress"] = {name: record["progress"][name] for name in ("threshold", "keysDigest", "vault")}
+        record["progress"]["vault"] |= {"frozen": True, "quotas": {}}
+        api.merge("ConfigMap", old.namespace, "vault-move", {"data": {"move.json": json.dumps(record)}})
+        old.ask("PUT", f"{QUOTAS}/baokeeper-move-quotas", {"rate": 1000, "path": "sys/quotas/*"})
+        old.ask("PUT", f"{QUOTAS}/baokeeper-move-health", {"rate": 1000, "path": "sys/health"})
+        old.ask("PUT", f"{QUOTAS}/baokeeper-move", {"rate": 1, "interval": "24h"})
+        old.stop()
+        self.assert_moved(mover.run("--yes"))
+        self.assertEqual(self.quotas(self.vault), {})
 
     def test_the_mover_pod_is_lost_while_vault_is_off(self):
         old = self.release()

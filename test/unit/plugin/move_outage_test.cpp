@@ -73,6 +73,37 @@ TEST_F(MoveOutage, SaysBeforehandWhichVolumeCannotBeRead) {
   EXPECT_FALSE(reader_pod(move, server, {}, {}));
 }
 
+TEST_F(MoveOutage, FindsAQuotaWithoutRoomBeforeAnythingStops) {
+  move.old.storage = "raft";
+  move.manifest = object(R"({"spec": {"replicas": 3, "storage": {"size": "10Gi"},
+    "resources": {"requests": {"cpu": "250m"}}}})");
+  stage.kubectl.answer("get resourcequotas", object(R"({"items": [
+    {"metadata": {"name": "team"},
+     "spec": {"hard": {"persistentvolumeclaims": "6", "requests.storage": "59Gi", "cpu": "1"}},
+     "status": {"used": {"persistentvolumeclaims": "3", "requests.storage": "30Gi", "cpu": "250m"}}},
+    {"spec": {"hard": {"pods": "0"}, "scopes": ["BestEffort"]}}]})"));
+  const Findings found = check_room(move);
+  ASSERT_EQ(found.size(), 1U);
+  EXPECT_TRUE(
+      found[0].words.starts_with("ResourceQuota team has used 30Gi of 59Gi requests.storage"));
+}
+
+TEST_F(MoveOutage, GoesBackPastAMinorityOfNewServersOnADeadNode) {
+  vault_progress(move)[kReleased] = true;
+  for (const char* words : {"get openbaocluster", "apply", "delete"}) {
+    stage.kubectl.answer(words, Answer{});
+  }
+  stage.kubectl.answer("get statefulsets,pods", object(R"({"items": [{
+    "metadata": {"name": "bao-0", "deletionTimestamp": "2026-12-24T12:59:00Z"},
+    "spec": {"nodeName": "node-7"}, "status": {"conditions": [
+      {"type": "ContainersReady", "status": "True"},
+      {"type": "Ready", "status": "False", "lastTransitionTime": "2026-12-24T12:58:00Z"}]}}]})"));
+  vault_progress(move)["voters"] = 1;
+  EXPECT_NE(remove_cluster(move).error().message.find("on node node-7"), std::string::npos);
+  vault_progress(move)["voters"] = 3;
+  EXPECT_TRUE(remove_cluster(move));
+}
+
 TEST_F(MoveOutage, AsksAgainAfterAnyFailureButARefusal) {
   for (const char* words : {"error: unexpected EOF",
                             "Error from server (InternalError): etcdserver: leader changed",

@@ -90,15 +90,7 @@ Result<Outcome> hand_over(VaultRun& run) {
   RETURN_IF_ERROR(order);
   const auto marked = mark(move, kFrozen, true);
   RETURN_IF_ERROR(marked);
-  auto outcome = drive_outage(move, std::move(*order));
-  if (!outcome.is(ErrorKind::Unknown)) {
-    return outcome;
-  }
-  // The mover pod does not answer. If it is gone, a new one has had no outage.
-  say(move, outcome.error().message);
-  const auto started = start_mover(move);
-  RETURN_IF_ERROR(started);
-  return await_outage(move, false);
+  return drive_outage(move, std::move(*order));
 }
 
 /// Mounts without a backend answer with errors, and Vault 2's agent registry is one.
@@ -231,6 +223,8 @@ Result<Done> close_store(Move& move) {
       move.namespace_,
       {"secret/" + name, "networkpolicy/" + name, "networkpolicy/" + name + "-copy"});
   RETURN_IF_ERROR(inner);
+  const auto reader = remove_reader(move);
+  RETURN_IF_ERROR(reader);
   return remove_objects(move, move.mover_namespace, {"networkpolicy/" + name + "-in"});
 }
 

@@ -27,7 +27,7 @@ Result<Done> mark(Move& move, std::string_view member, bool value);
 
 /// The answer of the step store in that pod, once it serves.
 Result<Object> find_store(Move& move, const std::string& pod);
-/// Deletes the Secret and the policies by which restores reach the mover pod.
+/// Deletes the Secret and the policies by which restores reach the mover pod, and the reader.
 Result<Done> close_store(Move& move);
 
 // The checks (check_vault.cpp)

@@ -17,6 +17,7 @@ Result<Done> remove_restored(Move& move) {
     RETURN_IF_ERROR(done);
   }
   vault_progress(move)["unused"] = false;
+  vault_progress(move).erase("voters");
   vault_progress(move)[kMadeCluster] = false;
   return mark(move, kReleased, false);
 }
@@ -102,8 +103,6 @@ Result<Done> undo_vault(Move& move) {
   const auto copy = remove_copy(move);
   RETURN_IF_ERROR(copy);
   // The server that a migration of files has made is not the way back: the old release is.
-  const auto reader = has_files ? remove_reader(move) : Done{};
-  RETURN_IF_ERROR(reader);
   const auto returned = has_files ? remove_restored(move) : return_to_vault(move);
   RETURN_IF_ERROR(returned);
   const auto removed = is_marked(move, kMadeCluster) ? remove_cluster(move) : Done{};

@@ -12,6 +12,7 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 
 namespace baokeeper::plugin::moving {
 namespace {
@@ -53,19 +54,46 @@ Result<std::string> look_at_restore(Move& move, bool available) {
              : "The restored servers start. " + cluster_words(*cluster);
 }
 
-Result<std::string> look_at_removal(Move& move) {
+/// 0 where no server tells.
+std::int64_t count_voters(Move& move, const Object& cluster) {
+  const auto answer = run_step_in(
+      move, cluster, "request", {{"method", "GET"}, {"path", "sys/storage/raft/configuration"}});
+  const json::value tree = answer ? *answer : Object();
+  return std::ranges::count_if(chart::Node{&tree, {}, {}}["body.data.config.servers"].items(),
+                               [](const chart::Node& server) { return server["voter"].flag(); });
+}
+
+/// Servers that are no majority of the `voters` cannot lead, so they revoke and rotate nothing. On
+/// a node that has died, they would hold Vault up for as long as that is away.
+Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
   const auto cluster =
       read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
   RETURN_IF_ERROR(cluster);
-  const auto pods = kubectl_in(move,
+  const auto text = kubectl_in(move,
                                move.namespace_,
                                {"get",
-                                "pods",
+                                "statefulsets,pods",
                                 "--selector=" + std::string(api::kClusterLabel) + "=" + move.name,
-                                "--output=name"},
+                                "--output=json"},
                                "list the new pods");
-  RETURN_IF_ERROR(pods);
-  return std::string(cluster->empty() && pods->empty() ? "" : "The new servers are still there.");
+  RETURN_IF_ERROR(text);
+  const json::value list = kube::parse_or_null(*text);
+  const auto left = chart::Node{&list, {}, {}}["items"].items();
+  std::string words = "The new servers are still there.";
+  bool all_lost = list.is_object();
+  for (const chart::Node& one : left) {
+    const Object& object = one.value->as_object();
+    const bool is_lost = kube::is_deleting(object) && lost_since(object);
+    all_lost = all_lost && is_lost;
+    words += !is_lost
+                 ? ""
+                 : " Pod " + one["metadata.name"].text() + " is on node " +
+                       one["spec.nodeName"].text() +
+                       ", which does not respond. If that is off, delete the pod with --force.";
+  }
+  const bool is_over =
+      all_lost && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters);
+  return is_over ? "" : words;
 }
 
 }  // namespace
@@ -164,6 +192,11 @@ Result<Done> remove_cluster(Move& move) {
       !kube::flag_at(vault_progress(move), {kReleased}) ||
       kube::flag_at(vault_progress(move), {"unused"}) ||
       (!has_data(*cluster) && text_at(*cluster, kRestoreState.stage) == api::kStageEmpty);
+  if (const auto voters = unused || cluster->empty() ? 0 : count_voters(move, *cluster);
+      voters > 0) {
+    vault_progress(move)["voters"] = voters;
+  }
+  const auto voters = unused ? 0 : kube::number_at(vault_progress(move), {"voters"});
   const auto marked = mark(move, "unused", unused);
   RETURN_IF_ERROR(marked);
   if (!unused && !cluster->empty()) {
@@ -179,7 +212,7 @@ Result<Done> remove_cluster(Move& move) {
   }
   const auto removed = remove_objects(move, move.namespace_, {kind + "/" + move.name});
   RETURN_IF_ERROR(removed);
-  const auto gone = await(move, [&move] { return look_at_removal(move); });
+  const auto gone = await(move, [&move, voters] { return look_at_removal(move, voters); });
   RETURN_IF_ERROR(gone);
   if (!unused) {
     say(move,
