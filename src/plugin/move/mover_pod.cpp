@@ -14,7 +14,7 @@ namespace {
 /// As long as the pod lives. With a limit, kubectl's words about exit codes stay off the terminal.
 constexpr std::chrono::hours kStepLimit{24};
 /// A pod whose node has died does not answer, and clients may be waiting.
-constexpr std::chrono::seconds kLookLimit{20};
+constexpr std::chrono::seconds kLookLimit{10};
 constexpr int kMoverUser = 1000;
 
 constexpr std::string_view kMoverPod = R"({

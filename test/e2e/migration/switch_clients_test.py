@@ -116,8 +116,10 @@ class SwitchClients(DeliveryStory):
 
     def by_helm(self, kind: type[WholeOpenBao | WholeVault], program: str) -> None:
         words = self.install_by_helm(kind, program)
+        self.assertEqual(self.helm(program, "upgrade", *words).returncode, 0)
 
         def remove() -> None:
+            self.helm(program, "rollback", kind.release, "1")  # it copies that revision, whether or not it succeeds
             self.assertIn("invalid ownership metadata", self.helm(program, "upgrade", *words).stderr)
             done = self.helm(program, "uninstall", kind.release)
             self.assertEqual(done.returncode, 0, done.stderr)

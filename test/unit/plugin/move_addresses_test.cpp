@@ -53,6 +53,16 @@ struct MoveAddresses : testing::Test {
   Move move{stage.world, request};
 };
 
+TEST_F(MoveAddresses, ANamespaceThatDeniesAllEgressWouldKeepTheNewServersFromStarting) {
+  const std::string deny = "podSelector: {}, policyTypes: [Egress]";
+  move.manifest = yaml_object("spec: {network: {trustedIngressPeers: [{podSelector: {}}]}}");
+  EXPECT_EQ(in_the_way("old", deny), 0U);  // the operator's own policy lets them out
+  kube::make_at(move.manifest, {"spec", "network"})["policy"] = "IngressOnly";
+  EXPECT_EQ(in_the_way("old", deny), 1U);
+  EXPECT_EQ(in_the_way("shop", deny), 0U);
+  EXPECT_EQ(in_the_way("old", deny + ", egress: [{to: [{podSelector: {}}]}]"), 0U);
+}
+
 TEST_F(MoveAddresses, AServiceKeepsItsAddressesAndComesBackAsItWas) {
   const auto made = plan({balancer, service("shop", "selector: {app: shop}"), service("bare", "")});
   ASSERT_EQ(made.services.size(), 1U);
@@ -161,9 +171,10 @@ TEST_F(MoveAddresses, APolicyThatNamesTheOldPodsOrTheirPortIsInTheWay) {
   EXPECT_EQ(in_the_way("shop", anywhere + "}], ports: [{port: 8200, endPort: 8203}]}]"), 0U);
   EXPECT_EQ(in_the_way("shop", anywhere + ", podSelector: {matchLabels: {app: bao}}}]}]"), 1U);
   EXPECT_EQ(in_the_way("shop", "egress: [{to: [{podSelector: {}}], ports: [{port: 8200}]}]"), 0U);
-  EXPECT_EQ(in_the_way("old", "ingress: [{ports: [{port: 8200}]}]"), 1U);
+  // In their own namespace it also keeps the new servers from reaching each other.
+  EXPECT_EQ(in_the_way("old", "ingress: [{ports: [{port: 8200}]}]"), 2U);
   EXPECT_EQ(in_the_way("old", "ingress: [{from: [{podSelector: {}}]}]"), 0U);
-  EXPECT_EQ(in_the_way("old", "policyTypes: [Ingress]"), 1U);
+  EXPECT_EQ(in_the_way("old", "policyTypes: [Ingress]"), 2U);
   EXPECT_EQ(in_the_way("old", "podSelector: {matchLabels: {app: bao}}, ingress: [{}]"), 0U);
 }
 

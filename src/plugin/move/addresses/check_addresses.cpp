@@ -86,7 +86,7 @@ Findings check_policies(Move& move, const Object& stateful_set) {
     policies = std::move(*own);
   }
   for (std::string& words : policies_in_the_way(move, policies, stateful_set)) {
-    found.push_back({Grade::Warning, "ClientPolicies", std::move(words)});
+    found.push_back({Grade::Blocks, "ClientPolicies", std::move(words), {}, "ClientPolicies"});
   }
   return found;
 }

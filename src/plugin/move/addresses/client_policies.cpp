@@ -6,7 +6,10 @@
 
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/labels.hpp"
+#include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/manual.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <algorithm>
 
@@ -71,6 +74,29 @@ bool any_opens(const json::array& rules, const PolicyTarget& servers) {
   return any_object(rules, [&servers](const Object& rule) { return opens_port(rule, servers); });
 }
 
+/// A policy that selects the new servers, and so refuses what they need among themselves where
+/// neither the operator's policy nor another one allows that. "" where there is none.
+std::string policy_against_servers(const std::vector<Object>& policies,
+                                   PolicyTarget servers,
+                                   std::string_view direction) {
+  servers.port = api::kClusterPort;
+  servers.port_names = "cluster";
+  std::string name;
+  for (const Object& policy : policies) {
+    if (kube::key_of(policy).namespace_ != servers.namespace_ ||
+        !joining::isolates(policy, direction) ||
+        !joining::selects(kube::object_at(policy, {"spec", "podSelector"}), servers.labels)) {
+      continue;
+    }
+    if (direction == "Egress" ? lets_out_to(policy, servers)
+                              : any_opens(kube::array_at(policy, {"spec", "ingress"}), servers)) {
+      return {};
+    }
+    name = kube::key_of(policy).name;
+  }
+  return name;
+}
+
 }  // namespace
 
 std::vector<std::string> policies_in_the_way(const Move& move,
@@ -124,6 +150,18 @@ std::vector<std::string> policies_in_the_way(const Move& move,
     found.push_back("No network policy admits clients to " + target +
                     ", where the old addresses will lead. Add one first, or name the clients in "
                     "spec.network.trustedIngressPeers.");
+  }
+  const auto mode = api::policy_mode(cluster);
+  for (const auto& [direction, is_provided] :
+       {std::pair("Ingress", has_own), {"Egress", mode == api::PolicyMode::Enabled}}) {
+    if (const auto name = is_provided ? "" : policy_against_servers(policies, after, direction);
+        !name.empty()) {
+      found.push_back("NetworkPolicy " + move.namespace_ + "/" + name + " limits the " +
+                      lower(direction) +
+                      " of the new servers, so they would not start. Set spec.network.policy to "
+                      "Enabled in a --manifest, or allow what they need first: " +
+                      manual_page("docs/operations/network.md"));
+    }
   }
   return found;
 }

@@ -105,17 +105,15 @@ std::vector<std::string> members_of(const Object& kept, std::string_view member)
   return texts;
 }
 
-/// Uninstalling goes by the newest revision, and upgrading by the deployed one.
+/// Of every revision: a rollback, even one that fails, makes a copy of an earlier one the newest.
 Result<std::vector<Object>> read_helm_records(Move& move, const Object& kept) {
   std::vector<Object> records;
   for (const std::string& home : strings_in(kube::array_at(kept, {"homes"}))) {
-    const auto text = kubectl_in(move,
-                                 home,
-                                 {"get",
-                                  "secrets",
-                                  "--selector=owner=helm,status!=superseded,name=" + move.release,
-                                  "--output=json"},
-                                 "read Helm's record of " + move.release);
+    const auto text = kubectl_in(
+        move,
+        home,
+        {"get", "secrets", "--selector=owner=helm,name=" + move.release, "--output=json"},
+        "read Helm's record of " + move.release);
     RETURN_IF_ERROR(text);
     for (Object& secret : listed_in(*text)) {
       const auto record = helm_record(secret);
