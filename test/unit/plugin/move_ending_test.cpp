@@ -3,9 +3,14 @@
 #include "import_stage.hpp"
 #include "move/addresses/service_plan.hpp"
 #include "move/ending/for_git.hpp"
+#include "move/ending/last_page.hpp"
 #include "move/ending/left_to_do.hpp"
 #include "move/ending/outliving.hpp"
 #include "move/ending/take_out.hpp"
+
+#include <filesystem>
+#include <fstream>
+#include <unistd.h>
 
 namespace move_ending_test {
 
@@ -202,6 +207,16 @@ TEST_F(MoveEnding, TheClustersFileHasWhatPeopleSetAndNothingOfTheMove) {
   EXPECT_FALSE(is_unedited(with_checksum("a: b\n") + "c: d\n"));
   EXPECT_FALSE(is_unedited("a: b\n"));
   EXPECT_FALSE(is_unedited(""));
+}
+
+TEST_F(MoveEnding, TheFilesOfAMoveInAnotherNamespaceAreNotOverwritten) {
+  move.name = testing::TempDir() + "ending-" + std::to_string(::getpid());
+  std::filesystem::create_directory(manifests_directory(move));
+  std::ofstream(manifests_directory(move) + "/cluster.yaml") << "metadata:\n  namespace: test\n";
+  EXPECT_EQ(check_directory(move).size(), 1U);
+  move.namespace_ = "test";
+  EXPECT_TRUE(check_directory(move).empty());
+  std::filesystem::remove_all(manifests_directory(move));
 }
 
 TEST_F(MoveEnding, OneListHasWhatImportKnowsAndHowToRemoveTheRelease) {

@@ -74,6 +74,15 @@ Findings check_directory(const Move& move) {
   const fs::path directory = manifests_directory(move);
   std::error_code error;
   const bool existed = fs::exists(directory, error);
+  std::ifstream earlier(directory / "cluster.yaml", std::ios::binary);
+  if (earlier && !chart::has_text(std::string(std::istreambuf_iterator<char>(earlier), {}),
+                                  "  namespace: " + move.namespace_ + "\n")) {
+    return {{Finding::Grade::Blocks,
+             "Files",
+             "Directory " + directory.string() +
+                 " has the manifests of a cluster in another namespace. Run the command in another "
+                 "directory."}};
+  }
   const bool writable = write_whole(directory / ".trial", "\n");
   fs::remove(directory / ".trial", error);
   if (!existed) {

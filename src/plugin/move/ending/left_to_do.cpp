@@ -123,10 +123,14 @@ std::string removal_item(const Move& move) {
                      " afterwards.");
   }
   if (homes.empty()) {
-    return list_item("Remove release " + move.release +
-                     ", but not by its manifests, which still name the objects that are kept. "
-                     "Delete what has the label app.kubernetes.io/instance=" +
-                     move.release + ", except for the injector's pods." + effect);
+    return list_item(
+        "Remove the release, but not by its manifests, which still name the objects that are "
+        "kept." +
+            effect,
+        {"kubectl delete statefulsets,services,configmaps,poddisruptionbudgets,serviceaccounts,"
+         "roles,rolebindings,networkpolicies" +
+         flags_for(move, move.old.namespace_) + " -l 'app.kubernetes.io/instance=" + move.release +
+         ",app.kubernetes.io/managed-by!=openbao-operator'"});
   }
   std::string flags = flags_for(move, homes.front());
   if (const auto at = flags.find(" --context"); at != std::string::npos) {
