@@ -98,7 +98,7 @@ async::Task<Reply> ask_briefly(Tools& tools, Server server, std::string path) {
   const auto deadline = tools.clock.now() + std::chrono::seconds(1);
   auto reply = co_await async::with_deadline(
       tools.clock, deadline, get_as_result(std::move(server), std::move(path)));
-  co_return reply ? std::move(*reply) : Reply{.error = "it does not answer"};
+  co_return reply ? std::move(*reply) : Reply{.error = kNoAnswer};
 }
 
 json::array to_json(const std::vector<Finding>& findings) {

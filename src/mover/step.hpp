@@ -28,7 +28,9 @@ std::vector<Server> servers_of(Tools& tools, const json::object& order);
 /// The one of them that leads. NoLeader: none does; the message says what each answered.
 async::Task<Result<Server>> leader_among(std::vector<Server> servers);
 
-/// A GET that waits for one second: a server that is gone may swallow what is sent to it.
+inline constexpr const char* kNoAnswer = "it does not answer";
+/// A GET that waits for one second, and then has that error: a server that is gone may swallow what
+/// is sent to it.
 async::Task<Reply> ask_briefly(Tools& tools, Server server, std::string path);
 
 /// One line of a check. The answer of a step that checks has them as `findings`.

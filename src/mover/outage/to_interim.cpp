@@ -13,6 +13,7 @@ namespace {
 
 /// For the interim server to lead, once it answers.
 constexpr int kOpenSeconds = 90;
+constexpr int kReachSeconds = 20;
 
 std::string of_interim(const Outage& outage, std::string_view member) {
   return std::string(text_at(outage.order, {"interim", member}));
@@ -26,9 +27,33 @@ kube::Ref interim_set(const Outage& outage) {
   return old_object(outage, kube::kStatefulSets, of_interim(outage, "name"));
 }
 
+/// Nothing listens there yet, so its pod refuses at once. Silence means that a policy is in the
+/// way.
+async::Task<Result<Done>> reach_interim(Outage& outage) {
+  const auto pod = co_await read_object(outage, interim_pod(outage));
+  CO_RETURN_IF_ERROR(pod);
+  const auto server = server_in(outage, *pod, 0);
+  const auto end = in_seconds(outage, kReachSeconds);
+  Result<Done> done = Done{};
+  while (server && done) {
+    const Reply reply = co_await ask_briefly(outage.tools, *server, "sys/health");
+    if (reply.error != kNoAnswer) {
+      break;
+    }
+    done = co_await pause_until(
+        outage,
+        end,
+        "The mover pod does not reach pod " + of_interim(outage, "pod") +
+            ". Let your network policies admit it to pods with the label openbao.org/interim.");
+  }
+  co_return done;
+}
+
 async::Task<Result<Done>> stop_file_server(Outage& outage) {
   const json::object stop = object_at(outage.order, {"old", "stop"});
   auto done = co_await patch_object(outage, old_set(outage), stop, true);
+  CO_RETURN_IF_ERROR(done);
+  done = co_await reach_interim(outage);
   CO_RETURN_IF_ERROR(done);
   report(outage, api::outage::kSwitching, "The old server is stopped, and its data is copied.");
   done = co_await end_pods(outage, old_pods(outage));

@@ -68,6 +68,25 @@ std::map<std::string, json::array> rules_for(const Move& move, const Object& ord
   return rules;
 }
 
+/// The interim pod gets the old pod's labels only when it is whole, and until then the policies
+/// that select those do not help it. This one selects it for just as long.
+Object interim_policy(const Move& move, const Object& interim) {
+  Object selector = kube::object_at(interim, {"serving", "spec", "selector"});
+  json::array& without = selector["matchExpressions"].emplace_array();
+  for (const auto& label : kube::object_at(interim, {"labels"})) {
+    without.push_back(Object{{"key", label.key()}, {"operator", "DoesNotExist"}});
+  }
+  Object peer;
+  peer["podSelector"] = mover_selector(move);
+  Object rule;
+  rule["from"].emplace_array().emplace_back(std::move(peer));
+  Object policy{{"podSelector", std::move(selector)},
+                {"policyTypes", json::array{"Ingress", "Egress"}}};
+  policy["ingress"].emplace_array().emplace_back(std::move(rule));
+  policy["egress"].emplace_array().emplace_back(Object());  // for its seal
+  return policy;
+}
+
 Result<Done> revoke_rights(Move& move) {
   const std::string name = rights_name(move);
   const auto fresh =
@@ -75,10 +94,13 @@ Result<Done> revoke_rights(Move& move) {
           ? Done{}
           : remove_objects(move, move.namespace_, {"rolebinding/" + name, "role/" + name});
   RETURN_IF_ERROR(fresh);
-  return remove_objects(
-      move,
-      move.old.namespace_,
-      {"rolebinding/" + name, "role/" + name, "serviceaccount/" + name, "networkpolicy/" + name});
+  return remove_objects(move,
+                        move.old.namespace_,
+                        {"rolebinding/" + name,
+                         "role/" + name,
+                         "serviceaccount/" + name,
+                         "networkpolicy/" + name,
+                         "networkpolicy/" + name + "-interim"});
 }
 
 /// The order's `kubernetes`.
@@ -236,6 +258,10 @@ std::vector<Object> rights_for(const Move& move, const Object& order) {
   policy["podSelector"] = mover_selector(move);
   policy["policyTypes"] = json::array{"Egress"};
   policy["egress"].emplace_array().emplace_back(Object());
+  if (order.contains("interim")) {
+    objects.push_back(named_object(kube::kNetworkPolicies, name + "-interim", move.old.namespace_));
+    objects.back()["spec"] = interim_policy(move, kube::object_at(order, {"interim"}));
+  }
   return objects;
 }
 

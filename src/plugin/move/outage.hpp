@@ -30,7 +30,7 @@ Result<Done> revive_old_servers(Move& move, Object order = {});
 /// Whether the person may give the mover pod those rights.
 Findings check_outage_rights(Move& move);
 
-/// The ServiceAccount, Roles, RoleBindings and NetworkPolicy for that order. Pure.
+/// The ServiceAccount, Roles, RoleBindings and NetworkPolicies for that order. Pure.
 std::vector<Object> rights_for(const Move& move, const Object& order);
 
 }  // namespace baokeeper::plugin::moving

@@ -30,6 +30,14 @@ class SwitchChart(Story, SwitchStory):
     def test_file_storage(self) -> None:
         old = Standalone(f"{self.namespace}-old")
         self.install(old)
+        # The namespace denies all, but for the server's own labels and the mover pod.
+        both = {"policyTypes": ["Ingress", "Egress"]}
+        for name, spec in {
+            "deny": {"podSelector": {}, **both},
+            "server": {"podSelector": {"matchLabels": {"component": "server"}}, "ingress": [{}], "egress": [{}], **both},
+            "mover": {"podSelector": {"matchLabels": {"app.kubernetes.io/name": "baokeeper-mover"}}, "egress": [{}], **both},
+        }.items():
+            api.create({"kind": "NetworkPolicy", "metadata": {"name": name, "namespace": old.namespace}, "spec": spec})
         self.begin(old)
         gap = self.switch()
         self.record(seconds_without_service=gap)

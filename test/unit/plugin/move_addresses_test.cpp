@@ -63,6 +63,18 @@ TEST_F(MoveAddresses, ANamespaceThatDeniesAllEgressWouldKeepTheNewServersFromSta
   EXPECT_EQ(in_the_way("old", deny + ", egress: [{to: [{podSelector: {}}]}]"), 0U);
 }
 
+TEST_F(MoveAddresses, AnotherPolicyMayAllowWhatOneLacks) {
+  kube::make_at(move.manifest, {"spec", "network"})["policy"] = "Disabled";
+  const auto policy = [](const std::string& home, const std::string& spec) {
+    return yaml_object("{metadata: {name: p, namespace: " + home + "}, spec: {" + spec + "}}");
+  };
+  const std::vector policies{policy("old", "ingress: [{ports: [{port: 8200}]}]"),
+                             policy("old", "ingress: [{}]"),
+                             policy("shop", "egress: [{ports: [{port: 8200}]}]"),
+                             policy("shop", "egress: [{ports: [{port: 8203}]}]")};
+  EXPECT_EQ(policies_in_the_way(move, policies, set), std::vector<std::string>());
+}
+
 TEST_F(MoveAddresses, AServiceKeepsItsAddressesAndComesBackAsItWas) {
   const auto made = plan({balancer, service("shop", "selector: {app: shop}"), service("bare", "")});
   ASSERT_EQ(made.services.size(), 1U);

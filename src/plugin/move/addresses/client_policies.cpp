@@ -127,6 +127,9 @@ std::vector<std::string> policies_in_the_way(const Move& move,
   const bool is_guarded = has_own || std::ranges::any_of(policies, [&](const Object& one) {
                             return guards(one, after);
                           });
+  const bool is_closed =
+      is_guarded && !own_admits &&
+      std::ranges::none_of(policies, [&](const Object& one) { return admits(one, after); });
   std::vector<std::string> found;
   for (const Object& policy : policies) {
     const auto key = kube::key_of(policy);
@@ -136,17 +139,23 @@ std::vector<std::string> policies_in_the_way(const Move& move,
         key.namespace_ == before.namespace_ &&
         !kube::object_at(policy, {"spec", "podSelector"}).empty() &&
         joining::selects(kube::object_at(policy, {"spec", "podSelector"}), before.labels);
-    if (!is_theirs && lets_out_to(policy, before) && !lets_out_to(policy, after)) {
+    // Policies add up, so another one for the same pods may allow it.
+    const auto lets_them_out = [&](const Object& other) {
+      const Object& pods = kube::object_at(other, {"spec", "podSelector"});
+      return kube::key_of(other).namespace_ == key.namespace_ && lets_out_to(other, after) &&
+             (pods.empty() || kube::same(pods, kube::object_at(policy, {"spec", "podSelector"})));
+    };
+    if (!is_theirs && lets_out_to(policy, before) &&
+        std::ranges::none_of(policies, lets_them_out)) {
       found.push_back(title + " lets its pods reach the old servers, but not " + target +
                       ", where the old addresses will lead. Add that first.");
     }
-    if (is_guarded && !own_admits && admits(policy, before) && !admits(policy, after)) {
+    if (is_closed && admits(policy, before)) {
       found.push_back(title + " admits clients to the old servers, but not to " + target +
                       ", where the old addresses will lead. Add that first.");
     }
   }
-  if (found.empty() && is_guarded && !own_admits &&
-      std::ranges::none_of(policies, [&](const Object& one) { return admits(one, after); })) {
+  if (found.empty() && is_closed) {
     found.push_back("No network policy admits clients to " + target +
                     ", where the old addresses will lead. Add one first, or name the clients in "
                     "spec.network.trustedIngressPeers.");
