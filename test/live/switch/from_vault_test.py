@@ -444,9 +444,9 @@ class Interruptions(VaultStory):
         self.release()
         with self.person().at_a_terminal() as first:
             first.agree()
-            first.until("Next, Vault is stopped")
+            self.assertIn("Next, Vault is stopped", first.until(move_command.QUESTION))
             self.assert_moved(self.person().run("--yes"))
-            first.agree()
+            first.type("yes")
             self.assertNotEqual(first.end(), 0)
         self.assertIn("Another run of this command", first.shown)
         self.assert_new_serves()
