@@ -97,6 +97,8 @@ Result<Findings> take_release(Move& move) {
       import_leftovers(*imported, kube::key_of(move.manifest).namespace_ == move.old.namespace_);
   Findings found;
   if (move.request.has("manifest")) {
+    // They tell of import's own manifest.
+    kube::make_at(move.progress, {"import"}).erase("notes");
     return found;
   }
   const std::string edit =

@@ -100,6 +100,9 @@ Result<Done> write_last_page(Move& move) {
   const std::string list = left_to_do(move, kept.left_out);
   move.world.out << "\n" << list << "\n";
   const fs::path directory = manifests_directory(move);
+  if (const Findings obstacles = check_directory(move); !obstacles.empty()) {
+    return stopped("The data has moved. " + obstacles.front().words);
+  }
   for (const auto& [name, text] :
        {std::pair("cluster.yaml", yaml_text(cluster_for_git(*cluster), YamlStyle::Blocks)),
         {"kept.yaml", kept.yaml},
