@@ -137,7 +137,7 @@ async::Task<void> follow_revival(Outage& outage,
   if (!outcome) {
     co_return;
   }
-  outage.state.erase("waiting");
+  outage.state["waiting"] = "It waits a minute at most for the other servers, to unseal them.";
   report(outage, api::outage::kGoingBack, "The old servers serve again.");
   const auto end = in_seconds(outage, kStragglerSeconds);
   while (!std::ranges::all_of(revivals, &Revival::is_open) && outage.tools.clock.now() < end) {

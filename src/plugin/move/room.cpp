@@ -16,6 +16,15 @@ double amount_of(const json::value& quantity) {
   return parsed ? *parsed : 0;
 }
 
+std::string shown_amount(std::string_view resource, double thousandths) {
+  const auto whole = static_cast<std::int64_t>(thousandths / 1000);
+  if (resource.ends_with("cpu")) {
+    return std::to_string(static_cast<std::int64_t>(thousandths)) + "m";
+  }
+  return resource.ends_with("storage") || resource.ends_with("memory") ? bytes(whole)
+                                                                       : std::to_string(whole);
+}
+
 /// By the names that a quota has for them, in thousandths.
 std::map<std::string, double, std::less<>> least_needed(const Move& move) {
   constexpr double kOne = 1000;
@@ -57,16 +66,17 @@ Findings check_room(Move& move) {
       const auto need = needed.find(std::string_view(hard.key()));
       const json::value& used = kube::at(quota, {"status", "used", hard.key()});
       if (need != needed.end() && amount_of(used) + need->second > amount_of(hard.value())) {
-        found.push_back(
-            {Finding::Grade::Blocks,
-             "Room",
-             "ResourceQuota " + kube::key_of(quota).name + " has used " +
-                 chart::Node{&used, {}, {}}.text("0") + " of " +
-                 chart::Node{&hard.value(), {}, {}}.text() + " " + need->first +
-                 ", which leaves no room for the new servers beside the old ones. Raise "
-                 "it until the old release and its volumes are gone.",
-             {},
-             "Room"});
+        found.push_back({Finding::Grade::Blocks,
+                         "Room",
+                         "ResourceQuota " + kube::key_of(quota).name + " has used " +
+                             chart::Node{&used, {}, {}}.text("0") + " of " +
+                             chart::Node{&hard.value(), {}, {}}.text() + " " + need->first +
+                             ", and the new servers need at least " +
+                             shown_amount(need->first, need->second) +
+                             " more beside the old ones. Raise "
+                             "it until the old release and its volumes are gone.",
+                         {},
+                         "Room"});
       }
     }
   }

@@ -85,7 +85,8 @@ TEST_F(MoveOutage, FindsAQuotaWithoutRoomBeforeAnythingStops) {
   const Findings found = check_room(move);
   ASSERT_EQ(found.size(), 1U);
   EXPECT_TRUE(
-      found[0].words.starts_with("ResourceQuota team has used 30Gi of 59Gi requests.storage"));
+      found[0].words.starts_with("ResourceQuota team has used 30Gi of 59Gi requests.storage, and "
+                                 "the new servers need at least 30"));
 }
 
 TEST_F(MoveOutage, GoesBackPastAMinorityOfNewServersOnADeadNode) {
