@@ -116,7 +116,9 @@ class SwitchClients(DeliveryStory):
 
     def by_helm(self, kind: type[WholeOpenBao | WholeVault], program: str) -> None:
         words = self.install_by_helm(kind, program)
-        self.assertEqual(self.helm(program, "upgrade", *words).returncode, 0)
+        # A second revision. Helm 4 is in conflict with the injector, which writes its own caBundle.
+        upgraded = self.helm(program, "upgrade", *words, *["--force-conflicts"] * (program == "helm4"))
+        self.assertEqual(upgraded.returncode, 0, upgraded.stderr)
 
         def remove() -> None:
             self.helm(program, "rollback", kind.release, "1")  # it copies that revision, whether or not it succeeds
