@@ -54,6 +54,7 @@ struct Move {
   std::string mover_pod{};  // "" until it runs
   std::string mover_namespace{};
   bool only_back = false;    // running it again cannot help
+  bool loss_agreed = false;  // to go back, although that loses what was written
   bool keeps_mover = false;  // after a failure, because it has the inventory
 };
 

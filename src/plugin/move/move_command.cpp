@@ -105,6 +105,7 @@ Result<Done> close_move(Move& move) {
   const auto named = name_command_on_record(move, nullptr);
   RETURN_IF_ERROR(named);
   move.progress[kMoveDone] = true;
+  move.keeps_mover = false;
   return save(move);
 }
 

@@ -252,7 +252,7 @@ class Large(VaultStory):
             self.assertEqual(self.person("--timeout=15m").run("--yes").returncode, 0)
             until("a write to the new cluster", lambda: writer.at_new)
         new = Endpoint(self.vault.pod(0)["status"]["podIP"], None, "")
-        print(f"from the freeze to the first write: {writer.gap():.1f} s")
+        print(f"without service: {writer.gap():.1f} s")
         self.assertEqual((writer.lost(new), self.kept.prove(new)), ([], []))
         self.assertEqual({key: hash(self.vault.read(new, key)) for key in values}, values)
 

@@ -68,11 +68,13 @@ TEST_F(MoveAddresses, AnotherPolicyMayAllowWhatOneLacks) {
   const auto policy = [](const std::string& home, const std::string& spec) {
     return yaml_object("{metadata: {name: p, namespace: " + home + "}, spec: {" + spec + "}}");
   };
-  const std::vector policies{policy("old", "ingress: [{ports: [{port: 8200}]}]"),
-                             policy("old", "ingress: [{}]"),
-                             policy("shop", "egress: [{ports: [{port: 8200}]}]"),
-                             policy("shop", "egress: [{ports: [{port: 8203}]}]")};
+  std::vector policies{policy("old", "ingress: [{ports: [{port: 8200}]}]"),
+                       policy("old", "ingress: [{}]"),
+                       policy("shop", "egress: [{ports: [{port: 8200}]}]"),
+                       policy("shop", "egress: [{ports: [{port: 8203}]}]")};
   EXPECT_EQ(policies_in_the_way(move, policies, set), std::vector<std::string>());
+  policies[1] = policy("old", "ingress: [{from: [{podSelector: {matchLabels: {app: nobody}}}]}]");
+  EXPECT_EQ(policies_in_the_way(move, policies, set).size(), 1U);
 }
 
 TEST_F(MoveAddresses, AServiceKeepsItsAddressesAndComesBackAsItWas) {

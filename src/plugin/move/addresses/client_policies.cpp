@@ -74,6 +74,23 @@ bool any_opens(const json::array& rules, const PolicyTarget& servers) {
   return any_object(rules, [&servers](const Object& rule) { return opens_port(rule, servers); });
 }
 
+/// Whether `policy` admits to the new servers whom `old_rule` admits to the old ones, as far as
+/// their words show that.
+bool admits_same(const Object& policy, const Object& old_rule, const PolicyTarget& servers) {
+  const auto& wanted = kube::array_at(old_rule, {"from"});
+  const json::value every_pod = Object{{"namespaceSelector", Object()}};
+  return guards(policy, servers) &&
+         any_object(kube::array_at(policy, {"spec", "ingress"}), [&](const Object& rule) {
+           const auto& peers = kube::array_at(rule, {"from"});
+           const auto is_named = [&peers](const json::value& peer) {
+             return std::ranges::count(peers, peer) > 0;
+           };
+           return opens_port(rule, servers) &&
+                  (peers.empty() || is_named(every_pod) ||
+                   (!wanted.empty() && std::ranges::all_of(wanted, is_named)));
+         });
+}
+
 /// A policy that selects the new servers, and so refuses what they need among themselves where
 /// neither the operator's policy nor another one allows that. "" where there is none.
 std::string policy_against_servers(const std::vector<Object>& policies,
@@ -150,7 +167,13 @@ std::vector<std::string> policies_in_the_way(const Move& move,
       found.push_back(title + " lets its pods reach the old servers, but not " + target +
                       ", where the old addresses will lead. Add that first.");
     }
-    if (is_closed && admits(policy, before)) {
+    const auto is_left_out = [&](const Object& rule) {
+      return opens_port(rule, before) && std::ranges::none_of(policies, [&](const Object& other) {
+               return admits_same(other, rule, after);
+             });
+    };
+    if (is_guarded && !own_admits && guards(policy, before) &&
+        any_object(kube::array_at(policy, {"spec", "ingress"}), is_left_out)) {
       found.push_back(title + " admits clients to the old servers, but not to " + target +
                       ", where the old addresses will lead. Add that first.");
     }

@@ -92,6 +92,9 @@ Findings check_directory(const Move& move) {
 }
 
 Result<Done> write_last_page(Move& move) {
+  if (const Findings obstacles = check_directory(move); !obstacles.empty()) {
+    return stopped("The data has moved. " + obstacles.front().words);
+  }
   const auto cluster = read_with_managers(move);
   RETURN_IF_ERROR(cluster);
   const auto objects = read_kept_objects(move);
@@ -100,9 +103,6 @@ Result<Done> write_last_page(Move& move) {
   const std::string list = left_to_do(move, kept.left_out);
   move.world.out << "\n" << list << "\n";
   const fs::path directory = manifests_directory(move);
-  if (const Findings obstacles = check_directory(move); !obstacles.empty()) {
-    return stopped("The data has moved. " + obstacles.front().words);
-  }
   for (const auto& [name, text] :
        {std::pair("cluster.yaml", yaml_text(cluster_for_git(*cluster), YamlStyle::Blocks)),
         {"kept.yaml", kept.yaml},

@@ -302,7 +302,7 @@ Result<Done> undo_files(Move& move) {
   }
   const auto noticed = files::notice_outcome(move, await_outage(move, true));
   RETURN_IF_ERROR(noticed);
-  if (may_have_served(move)) {
+  if (may_have_served(move) && !move.loss_agreed) {
     const auto agreed =
         confirm(move,
                 "The old server has its data as it was when it was stopped. Whatever clients have "

@@ -94,11 +94,13 @@ Result<Done> undo_vault(Move& move) {
     const bool thaws = !has_files && vault_progress(move).contains("quotas");
     const auto known = thaws ? check_token_is_vaults(move) : Done{};
     RETURN_IF_ERROR(known);
-    const auto agreed = confirm(move,
-                                "Going back deletes the new cluster and starts Vault with the data "
-                                "of the switch. Vault lacks all that was written since, and does "
-                                "not know passwords that were rotated since.");
+    const auto agreed =
+        confirm(move,
+                "Going back deletes the new cluster and starts Vault with the data that it had "
+                "when the move first stopped it. Vault lacks all that was written since, and does "
+                "not know passwords that were rotated since.");
     RETURN_IF_ERROR(agreed);
+    move.loss_agreed = true;
   }
   const auto copy = remove_copy(move);
   RETURN_IF_ERROR(copy);

@@ -85,6 +85,12 @@ Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
     const Object& object = one.value->as_object();
     const bool is_lost = kube::is_deleting(object) && lost_since(object);
     all_lost = all_lost && is_lost;
+    // A last leader finds nobody to hand over to, and uses its whole grace period while clients
+    // wait.
+    if (kube::number_at(object, {"metadata", "deletionGracePeriodSeconds"}) > 2 && !is_lost) {
+      static_cast<void>(remove_objects(
+          move, move.namespace_, {"pod/" + one["metadata.name"].text(), "--grace-period=2"}));
+    }
     words += !is_lost
                  ? ""
                  : " Pod " + one["metadata.name"].text() + " is on node " +
