@@ -2,7 +2,6 @@
 
 from bench.measure import restore
 from bench.measure.table import Table
-from dev.stage import installation
 from dev.stage.clients import from_vault
 from dev.stage.clients.cluster import Cluster
 from dev.stage.services.vault_release import VaultRelease
@@ -15,7 +14,6 @@ def measure(table: Table) -> None:
         print(f"  not measured: {lacking}")
         return
     from_vault.load_image()
-    installation.ensure_namespace(restore.NAMESPACE)
     old, new = VaultRelease(restore.NAMESPACE, replicas=3, tls=True).create(), Cluster(restore.NAMESPACE, "bao")
     with from_vault.BusyClients(old) as clients:
         clients.await_expiry()

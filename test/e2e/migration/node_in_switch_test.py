@@ -9,14 +9,18 @@ from dev.stage.services.vault_release import VaultRelease
 
 class NodeInSwitch(WorkersStory):
     def kill_node_of(self, pod: str) -> None:
-        workers.node_of(api.get("Pod", self.namespace, pod)).kill()
+        workers.node_of(api.get("Pod", self.home, pod)).kill()
+
+    def _clean_up(self) -> None:
+        super()._clean_up()
+        api.delete("Namespace", None, self.home, missing_ok=True)
 
     def test_the_mover_pod_and_then_a_new_server(self) -> None:
         from_vault.load_image()
-        api.delete("NetworkPolicy", self.namespace, "deny-all")
-        old = VaultRelease(self.namespace, replicas=3).create()
+        self.home = f"{self.namespace}-old"  # Vault's pods are not restricted
+        old = VaultRelease(self.home, replicas=3).create()
         self.assertEqual(len({pod["spec"]["nodeName"] for pod in old.pods()}), 3)
-        person = from_vault.person(old, self.cluster("bao"))
+        person = from_vault.person(old, self.cluster("bao", self.home))
         with from_vault.BusyClients(old) as clients:
             with person.at_a_terminal("--yes") as terminal:
                 terminal.until("Vault is being stopped")
