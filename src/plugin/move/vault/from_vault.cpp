@@ -161,6 +161,7 @@ Result<Done> settle(VaultRun& run) {
   }
   const auto ready = await(move, [&move] { return look_at_ready(move); });
   RETURN_IF_ERROR(ready);
+  vault_progress(move)["voters"] = number_at(*cluster, schema::kOpenBaoCluster.spec.replicas);
   // Before the edit, at which the operator looks for this Secret.
   const auto removed =
       remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});

@@ -54,13 +54,18 @@ Result<std::string> look_at_restore(Move& move, bool available) {
              : "The restored servers start. " + cluster_words(*cluster);
 }
 
-/// 0 where no server tells.
+/// 0 where that is unknown.
 std::int64_t count_voters(Move& move, const Object& cluster) {
   const auto answer = run_step_in(
       move, cluster, "request", {{"method", "GET"}, {"path", "sys/storage/raft/configuration"}});
   const json::value tree = answer ? *answer : Object();
-  return std::ranges::count_if(chart::Node{&tree, {}, {}}["body.data.config.servers"].items(),
-                               [](const chart::Node& server) { return server["voter"].flag(); });
+  const auto told =
+      std::ranges::count_if(chart::Node{&tree, {}, {}}["body.data.config.servers"].items(),
+                            [](const chart::Node& server) { return server["voter"].flag(); });
+  // The leader may have died just now. A cluster that was Ready has had all its voters since.
+  return told > 0 ? told
+                  : std::min(kube::number_at(vault_progress(move), {"voters"}),
+                             number_at(cluster, schema::kOpenBaoCluster.spec.replicas));
 }
 
 /// Servers that are no majority of the `voters` cannot lead, so they revoke and rotate nothing. On
@@ -198,9 +203,9 @@ Result<Done> remove_cluster(Move& move) {
       !kube::flag_at(vault_progress(move), {kReleased}) ||
       kube::flag_at(vault_progress(move), {"unused"}) ||
       (!has_data(*cluster) && text_at(*cluster, kRestoreState.stage) == api::kStageEmpty);
-  if (const auto voters = unused || cluster->empty() ? 0 : count_voters(move, *cluster);
-      voters > 0) {
-    vault_progress(move)["voters"] = voters;
+  if (!unused && !cluster->empty()) {
+    const auto counted = count_voters(move, *cluster);
+    vault_progress(move)["voters"] = counted;
   }
   const auto voters = unused ? 0 : kube::number_at(vault_progress(move), {"voters"});
   const auto marked = mark(move, "unused", unused);
