@@ -78,7 +78,7 @@ void carry_server_service(Draft& draft, const Node& service) {
     }
   }
   if (is_exposed(service["type"]) && draft.highly_available) {
-    draft.note(
+    draft.note_by_hand(
         "The chart gives server.service.type to its active and standby Services, too. Here only "
         "Service " +
         draft.name + "-public has it.");
@@ -104,18 +104,6 @@ bool judge_own_policies(Draft& draft) {
   return found;
 }
 
-bool admits(const Node& rule, std::int64_t wanted) {
-  return std::ranges::any_of(rule["ports"].items(), [wanted](const Node& entry) {
-    // The charts name port 8200 after its scheme.
-    const bool named = is_among(entry["port"].text(), "http https");
-    const auto first =
-        named ? api::kApiPort : std::strtoll(entry["port"].text().c_str(), nullptr, 10);
-    const auto last = std::strtoll(entry["endPort"].text().c_str(), nullptr, 10);
-    return entry["protocol"].text("TCP") == "TCP" && first <= wanted &&
-           wanted <= std::max(first, last);
-  });
-}
-
 /// Services lead the clients of port 8200 to the public listener, where there is one.
 void admit_to_public_listener(Draft& draft) {
   if (array_at(draft.spec, kSpec.network.ingressRules).empty() ||
@@ -124,14 +112,26 @@ void admit_to_public_listener(Draft& draft) {
     return;
   }
   for (json::value& rule : put_at(draft.spec, kSpec.network.ingressRules).get_array()) {
+    // The charts name port 8200 after its scheme.
     if (const Node node{&rule, {}, {}};
-        admits(node, api::kApiPort) && !admits(node, api::kAcmePort)) {
+        opens_port(node, api::kApiPort, "http https") && !opens_port(node, api::kAcmePort, "")) {
       rule.get_object()["ports"].get_array().push_back(Object{{"port", api::kAcmePort}});
     }
   }
 }
 
 }  // namespace
+
+bool opens_port(const Node& rule, int port, std::string_view names) {
+  const auto ports = rule["ports"].items();
+  return ports.empty() || std::ranges::any_of(ports, [&](const Node& entry) {
+           const auto first = std::strtoll(entry["port"].text().c_str(), nullptr, 10);
+           const auto last = std::strtoll(entry["endPort"].text().c_str(), nullptr, 10);
+           return entry["protocol"].text("TCP") == "TCP" &&
+                  (!entry["port"] || is_among(entry["port"].text(), names) ||
+                   (first <= port && port <= std::max(first, last)));
+         });
+}
 
 void carry_service(Draft& draft) {
   const Node service = draft.server["service"];
@@ -220,7 +220,7 @@ void carry_network_policy(Draft& draft) {
   draft.carry(field.ingressRules, policy["ingress"]);
   admit_to_public_listener(draft);
   if (policy["ingress"] || policy["egress"]) {
-    draft.note(
+    draft.note_by_hand(
         "For a move, the release's network policy must let the operator and the new servers "
         "reach ports 8200 and 8201, and the old servers reach the new ones there.");
   }

@@ -86,17 +86,18 @@ void carry_certificate(Draft& draft, const Node& listener) {
     const std::string secret = fits ? crt.secret : draft.name + "-public-tls";
     draft.carry(kSpec.tls.publicSecretName, json::value(secret), certificate);
     draft.ledger.carried(key);
-    draft.note("Service " + draft.name +
-               "-public shows the old certificate, so add that Service's name to it if clients use "
-               "it. Service " +
-               draft.name + "-active shows one of the operator's CA, which is in ConfigMap " +
-               draft.name + "-connection.");
+    draft.note_by_hand(
+        "Service " + draft.name +
+        "-public shows the old certificate, so add that Service's name to it if clients use "
+        "it. Service " +
+        draft.name + "-active shows one of the operator's CA, which is in ConfigMap " + draft.name +
+        "-connection.");
     if (!fits) {
       draft.ask_for_secret(secret,
                            {{"tls.crt", crt}, {"tls.key", pem}},
                            "a copy of the old certificate and its key");
       draft.note("Nothing renews the copy of the old certificate in Secret " + secret +
-                 ". The cluster's status warns 30 days before it ends.");
+                 ". The cluster's status warns before it ends.");
     }
     return;
   }

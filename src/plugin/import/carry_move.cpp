@@ -5,23 +5,32 @@
 #include "baokeeper/base/manual.hpp"
 
 namespace baokeeper::plugin::chart {
-namespace {
 
-/// The kind of object that the field at `path` names; "" for any other field.
 std::string_view kind_named_at(std::string_view path) {
-  if (path.ends_with("claimName")) {
-    return "PersistentVolumeClaim";
+  // Without the first letter where a longer name may end in the same word.
+  constexpr std::pair<std::string_view, std::string_view> kOwners[] = {
+      {"laim", "PersistentVolumeClaim"},
+      {"onfigMap", "ConfigMap"},
+      {"onfigMapRef", "ConfigMap"},
+      {"onfigMapKeyRef", "ConfigMap"},
+      {"caCertificateRefs", "ConfigMap"},
+      {"ecret", "Secret"},
+      {"ecrets", "Secret"},
+      {"ecretRef", "Secret"},
+      {"ecretKeyRef", "Secret"},
+      {"issuerRef", "Issuer"},
+      {"secretStoreRef", "SecretStore"},
+      {"erviceAccount", "ServiceAccount"},
+      {"erviceAccountRef", "ServiceAccount"}};
+  if (!path.ends_with(".name") && !path.ends_with("Name")) {
+    return {};
   }
-  if (path.ends_with("configMap.name") || path.ends_with("configMapKeyRef.name")) {
-    return "ConfigMap";
-  }
-  const bool secret = path.ends_with("ecretName") || path.ends_with("ecretKeyRef.name") ||
-                      path.ends_with("ecret.name") || path.ends_with("ecretRef.name") ||
-                      (path.starts_with("imagePullSecrets") && path.ends_with(".name"));
-  return secret && !path.starts_with("moveFrom.") ? "Secret" : "";
+  path.remove_suffix(path.ends_with("Name") ? 4 : 5);
+  path = path.substr(0, path.ends_with(']') ? path.rfind('[') : path.size());
+  const auto owner =
+      std::ranges::find_if(kOwners, [path](const auto& one) { return path.ends_with(one.first); });
+  return owner == std::end(kOwners) ? "" : owner->second;
 }
-
-}  // namespace
 
 void carry_move(Draft& draft) {
   const OldServers& old = draft.made.old;
@@ -36,15 +45,16 @@ void carry_move(Draft& draft) {
     return;
   }
   if (old.vault || old.storage != "raft") {
-    draft.note("There is no spec.moveFrom, because new servers cannot join " +
-               (old.vault ? "Vault" : "a server with " + old.storage + " storage") +
-               ". Applied as it is, this cluster starts empty. kubectl baokeeper move creates it "
-               "with the data: " +
-               manual_page("docs/switch.md"));
+    draft.note_by_hand(
+        "There is no spec.moveFrom, because new servers cannot join " +
+        (old.vault ? "Vault" : "a server with " + old.storage + " storage") +
+        ". Applied as it is, this cluster starts empty. kubectl baokeeper move creates it "
+        "with the data: " +
+        manual_page("docs/switch.md"));
     return;
   }
   if (!draft.runs()) {
-    draft.note(
+    draft.note_by_hand(
         "There is no spec.moveFrom, so this cluster starts empty. To keep the data of a "
         "running release, name it: kubectl baokeeper import RELEASE");
     return;
@@ -78,7 +88,7 @@ void carry_move(Draft& draft) {
          create + "old-keys" + draft.namespace_flag() +
              " --from-literal=one=KEY --from-literal=two=KEY --from-literal=three=KEY"});
   }
-  draft.note(
+  draft.note_by_hand(
       "After a move by hand, clients use Service " + draft.name + "-active or " + draft.name +
       "-public." +
       (draft.changes_namespace() ? "" : " After kubectl baokeeper move they change nothing."));
@@ -96,7 +106,8 @@ void ask_for_copies(Draft& draft) {
     const auto is_same = [&](const SecretNeed& one) {
       return one.kind == kind && one.name == name;
     };
-    if (!kind.empty() && !name.empty() && std::ranges::none_of(needs, is_same)) {
+    if (is_among(kind, "Secret ConfigMap PersistentVolumeClaim") && !name.empty() &&
+        !node.path.starts_with("moveFrom.") && std::ranges::none_of(needs, is_same)) {
       needs.push_back({name, "what spec." + node.path + " names", {}, kind});
       list += (list.empty() ? "" : ", ") + name;
     }
@@ -110,6 +121,7 @@ void ask_for_copies(Draft& draft) {
     draft.made.steps.push_back({"Provide these Secrets, ConfigMaps or PVCs in namespace " +
                                     draft.namespace_ + ", too: " + list + ".",
                                 {}});
+    draft.made.by_hand.insert(draft.made.steps.back().words);
   }
 }
 

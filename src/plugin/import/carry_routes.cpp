@@ -135,7 +135,7 @@ void carry_routes(Draft& draft) {
   if (at(made, kSpec.ingress).is_object() || at(made, kSpec.gateway).is_object() ||
       !at(made, kSpec.service.nodePort).is_null() ||
       !at(made, kSpec.service.loadBalancerIP).is_null()) {
-    draft.note(
+    draft.note_by_hand(
         "A host name, node port or load balancer address can lead to only one of the two "
         "installations. kubectl baokeeper move keeps the old ones working in the same namespace. "
         "For a move by hand, leave these fields out until phase AwaitingRelease, then take them "

@@ -5,6 +5,7 @@
 #include "readers/certificate.hpp"
 #include "source.hpp"
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -73,6 +74,7 @@ struct Imported {
   Object manifest;
   std::vector<Row> rows;
   std::vector<std::string> notes;  // assumptions, and what is different afterwards
+  std::set<std::string> by_hand;   // those notes and steps that `move` sees to by itself
   std::vector<Step> steps;
   std::vector<std::string> to_fill;  // fields with a placeholder
   std::vector<std::string> refused;  // why the manifest must not be applied as it is
@@ -89,6 +91,11 @@ struct Imported {
 Node server_container(const Node& pod);
 /// What the chart makes of a key of server.extraEnvironmentVars.
 std::string variable_name(std::string_view key);
+
+/// The kind of object that the field at `path` of a spec names; "" for any other field.
+std::string_view kind_named_at(std::string_view path);
+/// Of a rule of a network policy. `names`: those of the port, with blanks between them.
+bool opens_port(const Node& rule, int port, std::string_view names);
 
 /// Invalid or Malformed: the values run no server, or their HCL cannot be read.
 Result<Imported> convert(const Order& order);

@@ -92,6 +92,11 @@ std::string Mount::key_of(std::string_view file) const {
   return inside;
 }
 
+void Draft::note_by_hand(std::string words) {
+  made.by_hand.insert(words);
+  note(std::move(words));
+}
+
 void Draft::note(std::string words) {
   if (std::ranges::count(made.notes, words) == 0) {
     made.notes.push_back(std::move(words));

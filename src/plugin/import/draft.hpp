@@ -78,6 +78,8 @@ struct Draft {
   bool runs() const { return !order.pods.empty(); }
   bool changes_namespace() const { return !order.into.empty() && order.into != old_namespace; }
   void note(std::string words);
+  /// For those who apply the manifest themselves.
+  void note_by_hand(std::string words);
   /// The first reason counts.
   void cannot_move(std::string why);
 

@@ -74,7 +74,8 @@ void judge_companions(Draft& draft) {
   const Node injector = draft.values["injector"];
   const bool injects = injector["enabled"].flag(draft.values["global.enabled"].flag(true));
   if (injects && !injector) {
-    draft.note("The chart runs its agent injector by default, and the operator has none. " + keep);
+    draft.note_by_hand("The chart runs its agent injector by default, and the operator has none. " +
+                       keep);
   }
   if (is_switched_on(draft, injector, injects) && injector) {
     draft.ledger.carried(injector);

@@ -227,6 +227,7 @@ TEST_F(MoveEnding, OneListHasWhatImportKnowsAndHowToRemoveTheRelease) {
                    {chart::Fate::Lost, "config.odd", "No field says it."}};
   imported.steps = {{"Let the cloud identity trust it.", ""}, {"Create Secret old-token.", "k"}};
   imported.notes = {"Volume a moves.", "There is no spec.moveFrom, so it starts empty."};
+  imported.by_hand = {imported.notes.back()};
   move.progress = yaml_object("{addresses: {services: [{name: bao}]}, kept: {homes: [old]}}");
   move.progress["import"] = import_leftovers(imported, true);
   move.old.vault = move.old.shamir = true;

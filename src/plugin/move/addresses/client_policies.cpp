@@ -30,16 +30,8 @@ bool any_object(const json::array& list, const Test& test) {
       list, [&test](const json::value& one) { return one.is_object() && test(one.get_object()); });
 }
 
-bool opens_port(const Object& rule, const PolicyTarget& servers) {
-  const auto& ports = kube::array_at(rule, {"ports"});
-  return ports.empty() || any_object(ports, [&servers](const Object& one) {
-           const auto first = kube::number_at(one, {"port"});
-           return kube::text_at(one, {"protocol"}) != "UDP" &&
-                  (!one.contains("port") ||
-                   chart::is_among(kube::text_at(one, {"port"}), servers.port_names) ||
-                   (first <= servers.port &&
-                    servers.port <= kube::number_at(one, {"endPort"}, first)));
-         });
+bool opens_port(const json::value& rule, const PolicyTarget& servers) {
+  return chart::opens_port({&rule, {}, {}}, servers.port, servers.port_names);
 }
 
 /// Of a namespace only its name is known, so a selector of other labels is taken to fit.

@@ -20,20 +20,6 @@ bool starts_with_any(std::string_view text, std::initializer_list<std::string_vi
   return std::ranges::any_of(starts, [text](auto start) { return text.starts_with(start); });
 }
 
-/// Import speaks to those who apply its manifest themselves, and the move has seen to these.
-bool is_seen_to(const std::string& note) {
-  return starts_with_any(note,
-                         {"There is no spec.moveFrom",
-                          "Clients use Service",
-                          "After a move by hand",
-                          "A host name, node port",
-                          "For a move,",
-                          "The chart runs its agent injector",
-                          "The chart gives server.service.type",
-                          "Provide these Secrets"}) ||
-         chart::has_text(note, "-public shows the old certificate");
-}
-
 bool is_kept(const chart::Row& row, bool stays) {
   return chart::is_among(row.path, "injector csi server.serviceAccount.createSecret") ||
          (stays && starts_with_any(row.path,
@@ -180,7 +166,7 @@ Object import_leftovers(const chart::Imported& imported, bool stays) {
   json::array warnings;
   json::array notes;
   for (const chart::Step& step : imported.steps) {
-    if (step.command.empty() && !is_seen_to(step.words)) {
+    if (step.command.empty() && !imported.by_hand.contains(step.words)) {
       warnings.emplace_back(step.words);
     }
   }
@@ -192,7 +178,7 @@ Object import_leftovers(const chart::Imported& imported, bool stays) {
     }
   }
   for (const std::string& note : imported.notes) {
-    if (!is_seen_to(note)) {
+    if (!imported.by_hand.contains(note)) {
       notes.emplace_back(note);
     }
   }

@@ -39,24 +39,8 @@ bool is_mark(std::string_view key) {
                   "meta.helm.sh/release-namespace");
 }
 
-/// The kind of object that the field at `path` names; "" for any other field.
-std::string_view kind_named_by(const std::string& path) {
-  constexpr std::pair<std::string_view, std::string_view> kFields[] = {
-      {"claimName", "PersistentVolumeClaim"},
-      {"issuerRef", "Issuer"},
-      {"secretStoreRef", "SecretStore"},
-      {"ecret", "Secret"},
-      {"onfigMap", "ConfigMap"},
-      {"caCertificateRefs", "ConfigMap"},
-      {"erviceAccount", "ServiceAccount"}};
-  const auto field =
-      std::ranges::find_if(kFields, [&path](const auto& one) { return has_text(path, one.first); });
-  const bool is_name = path.ends_with("name") || path.ends_with("Name");
-  return is_name && field != std::end(kFields) ? field->second : "";
-}
-
 void add_named(const Node& node, Titles& needed) {
-  if (const auto kind = kind_named_by(node.path); !kind.empty() && !node.text().empty()) {
+  if (const auto kind = chart::kind_named_at(node.path); !kind.empty() && !node.text().empty()) {
     needed.insert(std::string(kind) + " " + node.text());
   }
   for (const Node& child : node.is_map() ? node.members() : node.items()) {

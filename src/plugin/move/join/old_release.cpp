@@ -89,40 +89,23 @@ Object scaling_patch(const Object& stateful_set, int replicas) {
   return patch;
 }
 
-Result<Object> scale(Move& move, const std::string& stateful_set, int replicas) {
+Result<Done> stop_servers(Move& move,
+                          const std::string& stateful_set,
+                          const std::vector<std::string>& pods) {
   auto set = read_object(move, move.old.namespace_, "statefulset", stateful_set);
-  if (!set || set->empty()) {
-    return set;
-  }
+  RETURN_IF_ERROR(set);
   // A second run skips the check of this.
-  const auto policy =
-      kube::text_at(*set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"});
-  if (replicas == 0 && policy == "Delete") {
+  if (kube::text_at(*set, {"spec", "persistentVolumeClaimRetentionPolicy", "whenScaled"}) ==
+      "Delete") {
     return stopped("StatefulSet " + stateful_set +
                    " has persistentVolumeClaimRetentionPolicy.whenScaled: Delete, so stopping its "
                    "servers would delete their volumes. Set that to Retain.");
   }
-  auto scaled = patch_object(
-      move, move.old.namespace_, "statefulset", stateful_set, scaling_patch(*set, replicas));
-  RETURN_IF_ERROR(scaled);
-  // A pod that was made with the gate keeps it.
-  for (int ordinal = 0; ordinal < replicas; ++ordinal) {
-    const std::string name = stateful_set + "-" + std::to_string(ordinal);
-    const auto pod = read_object(move, move.old.namespace_, "pod", name);
-    RETURN_IF_ERROR(pod);
-    if (is_gated(kube::object_at(*pod, {"spec"}))) {
-      const auto removed = remove_objects(move, move.old.namespace_, {"pod/" + name});
-      RETURN_IF_ERROR(removed);
-    }
+  if (!set->empty()) {
+    set = patch_object(
+        move, move.old.namespace_, "statefulset", stateful_set, scaling_patch(*set, 0));
+    RETURN_IF_ERROR(set);
   }
-  return scaled;
-}
-
-Result<Done> stop_servers(Move& move,
-                          const std::string& stateful_set,
-                          const std::vector<std::string>& pods) {
-  const auto scaled = scale(move, stateful_set, 0);
-  RETURN_IF_ERROR(scaled);
   // The StatefulSet would stop them one by one, and none at all while two are not ready.
   std::vector<std::string> objects;
   objects.reserve(pods.size());

@@ -37,10 +37,8 @@ json::value gates_of(const Object& spec, bool gated);
 /// The merge patch that gives `stateful_set` these replicas, and for 0 the gate. Pure.
 Object scaling_patch(const Object& stateful_set, int replicas);
 
-/// Of a StatefulSet in the old namespace. It refuses to scale one down that would lose its volumes.
-/// Gives the StatefulSet as it is then; an empty object where there is none.
-Result<Object> scale(Move& move, const std::string& stateful_set, int replicas);
-/// Scales it to 0, and waits until `pods` are gone.
+/// Scales a StatefulSet of the old namespace to 0, and waits until `pods` are gone. It refuses one
+/// that would lose its volumes.
 Result<Done> stop_servers(Move& move,
                           const std::string& stateful_set,
                           const std::vector<std::string>& pods);
