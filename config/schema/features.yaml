@@ -274,7 +274,7 @@ move-with-outage:
   tests: [e2e/migration/switch_vault_test.py, e2e/migration/switch_chart_test.py, e2e/migration/switch_clients_test.py, live/switch/from_vault_test.py]
   serious: true
   found: >-
-    At an address, a busy Vault does not move, and clients need a new address. If the mover pod and the command are
+    At an address, a busy single server does not move, and clients need a new address. If the mover pod and the command are
     both lost during the outage, it lasts until the command runs again.
   never: A cloud's seal; external plugins
 configuration:

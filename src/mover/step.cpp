@@ -1,6 +1,7 @@
 #include "step.hpp"
 
 #include "baokeeper/async/deadline.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/url.hpp"
 
 #include <fstream>
@@ -157,7 +158,7 @@ StepResult unseal_with(Tools& tools, Server server, std::vector<std::string> key
   answer["opened"] = takes_keys && !flag_at(status->body, {"sealed"}, true);
   answer["sealed"] = flag_at(status->body, {"sealed"});
   if (!status->body.contains("sealed")) {
-    answer["waiting"] = address + " does not answer yet: " + status->error;
+    answer["waiting"] = as_sentence(address + " is not reached yet: " + status->error);
   } else {
     answer["waiting"] = flag_at(status->body, {"sealed"}) ? address + " is still sealed." : "";
   }

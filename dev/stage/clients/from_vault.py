@@ -183,8 +183,8 @@ class BusyClients:
         times = sorted(self.written.values())
         return max(later - earlier for earlier, later in itertools.pairwise(times))
 
-    def lost(self) -> int:
-        status, listed = self._address.call("GET", "kv/busy?list=true", None, self._token, 30)
+    def lost(self, address: Endpoint | None = None) -> int:
+        status, listed = (address or self._address).call("GET", "kv/busy?list=true", None, self._token, 30)
         if status != 200:
             raise AssertionError(f"kv/busy: {status} {listed}")
         return len(set(self.written) - {int(key) for key in listed["data"]["keys"]}) + self.lost_logins

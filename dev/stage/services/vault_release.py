@@ -19,6 +19,7 @@ from dev.stage.waiting import until
 SHARES, THRESHOLD = 5, 3
 TLS_SECRET, SEAL_SECRET = "vault-server-tls", "vault-seal"
 UNGATED = {"template": {"spec": {"schedulingGates": None}}}  # as a person takes away the gate of a move
+HALTED = {"template": {"spec": {"schedulingGates": [{"name": "example.com/halted"}]}}}
 AUDIT_FILE = "/vault/audit/audit.log"
 # With more time than the chart gives: the probe starts a program of 400 MB, on a machine that may be busy.
 READINESS = {"enabled": True, "initialDelaySeconds": 2, "periodSeconds": 5, "timeoutSeconds": 20, "failureThreshold": 2}
@@ -226,9 +227,18 @@ class VaultRelease(Servers):
         api.merge("StatefulSet", self.namespace, RELEASE, {"spec": {"replicas": 0}})
         until(f"the pods of {self} to be gone", lambda: not self.pods(), every=0.2)
 
+    def halt(self, *pods: str) -> None:
+        """Ends these servers, which stay off until start()."""
+        api.merge("StatefulSet", self.namespace, RELEASE, {"spec": HALTED})
+        for pod in pods:
+            api.delete("Pod", self.namespace, pod, grace=0)
+
     def start(self) -> None:
         """Scales it up again, and unseals it."""
         api.merge("StatefulSet", self.namespace, RELEASE, {"spec": {"replicas": self.replicas, **UNGATED}})
+        for pod in self.pods():
+            if pod["spec"].get("schedulingGates"):
+                api.delete("Pod", self.namespace, pod["metadata"]["name"], missing_ok=True)
         self.unseal()
 
     def upgrade(self, version: str) -> None:

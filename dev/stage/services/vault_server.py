@@ -30,7 +30,10 @@ _numbers = itertools.count(1)
 
 
 class Server:
-    """`more`: further configuration. `join`: the server whose Raft it joins, in place of being initialised."""
+    """`more`: further configuration. `join`: the server whose Raft it joins, in place of being initialised.
+
+    `multiplier`: of Raft's timeouts. Vault's own default is 5.
+    """
 
     def __init__(
         self,
@@ -39,11 +42,12 @@ class Server:
         storage: str = "raft",
         more: str = "",
         join: "Server | None" = None,
+        multiplier: int = 1,
     ) -> None:
         self.host = f"127.0.4.{next(_numbers)}"
         self.program, self.directory = Path(program), Path(directory) / self.host
         self.address, self.endpoint = f"http://{self.host}:8200", Endpoint(self.host, None, self.host)
-        self.storage, self.more, self._join = storage, more, join
+        self.storage, self.more, self._join, self._multiplier = storage, more, join, multiplier
         self.token, self.keys, self._process = "", [], None
 
     def __enter__(self) -> "Server":
@@ -68,7 +72,7 @@ class Server:
     def start(self) -> None:
         """Until it answers; it is sealed then."""
         more = self.more + "\ndisable_mlock = true" * (self.program.name == "vault")
-        raft = f'  node_id = "{self.host}"\n  performance_multiplier = 1\n' * (self.storage == "raft")
+        raft = f'  node_id = "{self.host}"\n  performance_multiplier = {self._multiplier}\n' * (self.storage == "raft")
         config = self.directory / "server.hcl"
         config.write_text(
             CONFIG.format(host=self.host, storage=self.storage, directory=self.directory, raft=raft, more=more)

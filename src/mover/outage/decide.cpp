@@ -29,6 +29,50 @@ Standbys judge_standbys(std::span<const Role> roles, std::size_t leader) {
   return others(Role::Standby) > 0 ? Standbys::StillAnswer : Standbys::Gone;
 }
 
+void take_in(Sight& sight, const Reply& reply, async::TimePoint now) {
+  sight.role = role_in(reply);
+  sight.refuses = reply.error.find("Connection refused") != std::string::npos;
+  if (sight.role == Role::Silent) {
+    return;
+  }
+  sight.answered_at = now;
+  sight.voted_at = sight.role == Role::Sealed ? sight.voted_at : now;
+  // Despite its name, that is the end of the server's own log.
+  sight.logged = sight.role == Role::Leader ? number_at(reply.body, {"raft_committed_index"}) : 0;
+  if (const auto applied = number_at(reply.body, {"raft_applied_index"}); applied > sight.applied) {
+    sight.applied = applied;
+    sight.applied_at = now;
+  }
+}
+
+Frozen judge_frozen(std::span<const Sight> sights, async::TimePoint now) {
+  // Both are short, because a leader that is alone steps down after half a second at the earliest.
+  constexpr std::chrono::milliseconds kAloneAfter{200};
+  constexpr std::chrono::milliseconds kRestAfter{100};
+  // A machine that hangs for a moment is not off.
+  constexpr std::chrono::seconds kOffAfter{3};
+  std::vector<async::TimePoint> votes;
+  std::ranges::transform(sights, std::back_inserter(votes), &Sight::voted_at);
+  std::ranges::sort(votes, std::greater());
+  const async::TimePoint majority_at = votes[votes.size() / 2];
+  Frozen frozen;
+  frozen.is_alone = votes.front() - majority_at >= kAloneAfter;
+  for (std::size_t place = 0; place < sights.size(); ++place) {
+    const Sight& sight = sights[place];
+    frozen.needed = std::max({frozen.needed, sight.applied, frozen.is_alone ? 0 : sight.logged});
+    if (sight.role == Role::Leader) {
+      frozen.leader = place;
+      frozen.is_at_rest =
+          frozen.is_alone ? now - sight.applied_at >= kRestAfter : sight.logged == sight.applied;
+    }
+    if (sight.role != Role::Silent || now - sight.answered_at < kOffAfter) {
+      frozen.answering = place;
+    }
+  }
+  frozen.is_leaderless = !frozen.leader && now - majority_at >= kOffAfter;
+  return frozen;
+}
+
 bool may_run(const json::object& pod) {
   return std::ranges::any_of(array_at(pod, {"status", "containerStatuses"}), [](const auto& one) {
     return one.is_object() && kube::at(one.get_object(), {"state", "running"}).is_object();

@@ -1,5 +1,7 @@
-// The freeze is not tight, so a snapshot counts only while Raft's index is the one from before it
-// was taken, and only if that is the last index that any leader has shown.
+// The freeze is not tight, and expiring leases are writes, too. So a snapshot counts only if it has
+// the last index that any server has shown. Once its standbys have stopped, a leader can write
+// nothing more, and it finishes a snapshot that it began before stepping down. That is how a busy
+// Vault moves. A single server has to be caught between two writes.
 #include "freeze.hpp"
 
 #include "quotas.hpp"
@@ -20,111 +22,104 @@ namespace {
 constexpr std::chrono::milliseconds kDrainFor{250};
 constexpr std::chrono::milliseconds kWatchPause{20};
 constexpr std::chrono::seconds kTriesFor{30};
-/// A machine that hangs for a moment is not off.
-constexpr std::chrono::seconds kQuietFor{3};
 constexpr int kLeastTries = 3;
+constexpr std::string_view kWayToCalm =
+    "Stop the clients that log in most, and wait until their tokens have ended. A Helm release, or "
+    "a Vault with standbys, moves however busy it is.";
 constexpr std::chrono::seconds kCalmSample{5};
 constexpr std::chrono::milliseconds kRevocationTakes{100};
-
-Error keeps_writing() {
-  return make_error(ErrorKind::Conflict,
-                    "Vault wrote during every snapshot for more than 30 s, although its clients "
-                    "were turned away. Each client address gets one request through, and each "
-                    "lease that expires is a write. Choose a quieter time; or stop the clients "
-                    "that log in most, and wait until their leases have ended.");
-}
-
-/// Nothing where the server does not lead, or has not applied all that is committed.
-std::optional<std::int64_t> settled_index(const Reply& leader) {
-  const auto index = number_at(leader.body, {"raft_committed_index"});
-  const bool settled = flag_at(leader.body, {"is_self"}) && index > 0 &&
-                       index == number_at(leader.body, {"raft_applied_index"});
-  return settled ? std::optional(index) : std::nullopt;
-}
-
-/// Gives the index that the snapshot has. A Vault whose leases expire never stands still for long,
-/// so it tries every gap between two writes.
-async::Task<Result<std::int64_t>> whole_snapshot(Tools& tools, Server leader, json::object order) {
-  const async::TimePoint end = tools.clock.now() + kTriesFor;
-  for (int tries = 0; tries < kLeastTries || tools.clock.now() < end; ++tries) {
-    const Reply before = co_await leader.get("sys/leader");
-    if (!flag_at(before.body, {"is_self"})) {
-      co_return make_error(ErrorKind::NoLeader, "Vault's leader stopped leading. " + before.error);
-    }
-    const auto index = settled_index(before);
-    if (!index) {
-      co_await tools.clock.sleep_for(kWatchPause);
-      continue;
-    }
-    const auto taken = co_await take_snapshot(tools, leader, order);
-    CO_RETURN_IF_ERROR(taken);
-    const Reply after = co_await leader.get("sys/leader");
-    if (settled_index(after) == *index) {
-      co_return *index;
-    }
-  }
-  co_return keeps_writing();
-}
-
-/// What one server showed last.
-struct Sight {
-  async::TimePoint answered_at;
-  bool answers = true;  // until it is known not to
-  bool refuses = false;
-  bool leads = false;
-  std::int64_t led_to = 0;  // the highest index that it showed as the leader
-};
 
 async::Task<void> watch_server(Tools& tools, Server server, Sight* sight) {
   for (;;) {
     const Reply reply = co_await ask_briefly(tools, server, "sys/leader");
-    sight->answers = role_in(reply) != Role::Silent;
-    sight->answered_at = sight->answers ? tools.clock.now() : sight->answered_at;
-    sight->refuses = reply.error.find("Connection refused") != std::string::npos;
-    sight->leads = role_in(reply) == Role::Leader;
-    if (sight->leads) {
-      sight->led_to = std::max(sight->led_to, number_at(reply.body, {"raft_committed_index"}));
-    }
+    take_in(*sight, reply, tools.clock.now());
     co_await tools.clock.sleep_for(kWatchPause);
   }
 }
 
-/// `has`: the index of the snapshot.
-async::Task<void> follow_to_end(Outage& outage,
-                                std::int64_t has,
-                                const std::vector<Sight>* sights,
-                                Result<Done>* outcome) {
+/// What the mover pod has of Vault's data, and what it has told the person.
+struct Progress {
+  std::int64_t index = 0;  // of the snapshot
+  int snapshots = 0;
+  std::string trouble;
+  std::string standbys_of;  // the leader whose standbys the person was told to stop
+  bool told_to_stop = false;
+};
+
+void tell_person(Outage& outage, const Server& leader, bool is_last, Progress& progress) {
+  const std::string& address = leader.endpoint().cluster;
+  if (progress.told_to_stop || (!is_last && progress.standbys_of == address)) {
+    return;
+  }
+  report(
+      outage,
+      api::outage::kSwitching,
+      fmt::format("{} If a server still answers {} s after the freeze, its clients are let in "
+                  "again.",
+                  is_last ? "Vault is frozen, and its snapshot is taken. Stop every Vault server "
+                            "now, and keep them from starting again."
+                          : "Vault is frozen. Stop its standbys now, and leave the leader at " +
+                                address + " running until its snapshot is taken.",
+                  number_at(outage.order, {"stopSeconds"})));
+  progress.standbys_of = address;
+  progress.told_to_stop = is_last;
+}
+
+async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights) {
   Tools& tools = outage.tools;
   const std::vector<Server> servers = servers_of(tools, outage.order);
+  const bool is_single = servers.size() == 1;
   const auto end = in_seconds(outage, number_at(outage.order, {"stopSeconds"}));
-  std::string trouble;
-  for (*outcome = Done{}; outcome->ok();) {
-    const auto newest = std::ranges::max_element(*sights, {}, &Sight::led_to);
-    const bool behind = has == 0 || newest->led_to > has;
-    const auto since = tools.clock.now() - kQuietFor;
-    const auto still = std::ranges::find_if(*sights, [since](const Sight& sight) {
-      return sight.answers || sight.answered_at > since;
-    });
-    if (still == sights->end()) {
-      if (behind) {
-        *outcome = make_error(
-            ErrorKind::Conflict,
-            "Vault was written to after its last snapshot, so that is not restored. " + trouble);
+  const auto end_of_tries = tools.clock.now() + kTriesFor;
+  for (Progress progress;;) {
+    const Frozen frozen = judge_frozen(*sights, tools.clock.now());
+    const bool behind = progress.index == 0 || frozen.needed > progress.index;
+    if (behind && frozen.is_leaderless) {
+      co_return make_error(ErrorKind::Conflict,
+                           "Vault's leader was gone before a snapshot had its last write, so "
+                           "nothing is restored. Next time, leave the leader running until you are "
+                           "told to stop it. " +
+                               progress.trouble);
+    }
+    if (!frozen.answering) {
+      co_return Done{};
+    }
+    if (behind && is_single && !progress.told_to_stop && tools.clock.now() >= end_of_tries &&
+        (progress.snapshots >= kLeastTries || !frozen.is_at_rest)) {
+      co_return make_error(ErrorKind::Conflict,
+                           "Vault wrote during every snapshot for more than 30 s, although its "
+                           "clients were turned away. " +
+                               std::string(kWayToCalm) + " " + progress.trouble);
+    }
+    // While the standbys stop, no snapshot may be under way that is sure to be too old. One before
+    // that suffices where a quiet Vault is stopped all at once.
+    const bool is_first = progress.snapshots == 0 && progress.standbys_of.empty();
+    const bool may_try = is_single || frozen.is_alone || is_first;
+    if (frozen.leader && behind && frozen.is_at_rest && may_try) {
+      const auto index = co_await take_snapshot(tools, servers[*frozen.leader], outage.order);
+      if (!index && is_first) {
+        co_return index.error();
       }
-      co_return;
+      progress.index = index ? *index : 0;
+      progress.trouble = index ? "" : index.error().message;
+      ++progress.snapshots;
+      // While a leader steps down, it answers nothing else.
+      (*sights)[*frozen.leader].answered_at = tools.clock.now();
+    } else if (const bool is_last = !behind && (is_single || frozen.is_alone);
+               is_last || (frozen.leader && !is_single)) {
+      tell_person(outage, servers[frozen.leader.value_or(0)], is_last, progress);
     }
-    const Server& answering = servers[static_cast<std::size_t>(still - sights->begin())];
-    if (behind && newest->leads) {
-      const auto place = static_cast<std::size_t>(newest - sights->begin());
-      const auto index = co_await whole_snapshot(tools, servers[place], outage.order);
-      has = index ? *index : 0;
-      trouble = index ? "" : index.error().message;
-    }
-    *outcome = co_await pause_until(
-        outage,
-        end,
-        "Vault still answers at " + answering.endpoint().cluster + ", so nothing is restored.");
+    const auto paused = co_await pause_until(outage,
+                                             end,
+                                             "Vault still answers at " +
+                                                 servers[*frozen.answering].endpoint().cluster +
+                                                 ", so nothing is restored.");
+    CO_RETURN_IF_ERROR(paused);
   }
+}
+
+async::Task<void> follow_to_end(Outage& outage, std::vector<Sight>* sights, Result<Done>* outcome) {
+  *outcome = co_await await_stop(outage, sights);
 }
 
 }  // namespace
@@ -145,11 +140,11 @@ async::Task<Result<Done>> check_calm(Tools& tools, Server leader, async::Duratio
   }
   co_return make_error(
       ErrorKind::Conflict,
-      fmt::format("{} tokens have ended within {} s. Each is a write, and a move from an address "
-                  "needs a snapshot between two writes. Stop the clients that log in most, and "
-                  "wait until their tokens have ended. A Helm release moves however busy it is.",
+      fmt::format("{} tokens have ended within {} s. Each is a write, and a single server at an "
+                  "address needs a snapshot between two writes. {}",
                   ended.size(),
-                  kCalmSample.count()));
+                  kCalmSample.count(),
+                  kWayToCalm));
 }
 
 async::Task<Result<bool>> freeze_until_stopped(Outage& outage) {
@@ -161,23 +156,15 @@ async::Task<Result<bool>> freeze_until_stopped(Outage& outage) {
   const auto closed = co_await turn_clients_away(*leader, object_at(outage.order, {"quotas"}));
   CO_RETURN_IF_ERROR(closed);
   co_await tools.clock.sleep_for(kDrainFor);
-  const auto index = co_await whole_snapshot(tools, *leader, outage.order);
-  CO_RETURN_IF_ERROR(index);
   outage.state["frozenAt"] =
       std::chrono::floor<std::chrono::seconds>(tools.clock.wall_now()).time_since_epoch().count();
-  report(outage,
-         api::outage::kSwitching,
-         fmt::format("Vault is frozen. Stop every Vault server now, the standbys first, and keep "
-                     "them from starting again. If one still answers after {} s, its clients are "
-                     "let in again.",
-                     number_at(outage.order, {"stopSeconds"})));
-  std::vector<Sight> sights(servers.size(), Sight{tools.clock.now()});
+  std::vector<Sight> sights(servers.size(), Sight{tools.clock.now(), tools.clock.now()});
   Result<Done> outcome;
   async::TaskGroup watchers(tools.context);
   for (std::size_t place = 0; place < servers.size(); ++place) {
     watchers.spawn("watch", watch_server(tools, servers[place], &sights[place]));
   }
-  co_await watchers.close_after(follow_to_end(outage, *index, &sights, &outcome));
+  co_await watchers.close_after(follow_to_end(outage, &sights, &outcome));
   CO_RETURN_IF_ERROR(outcome);
   co_return std::ranges::all_of(sights, &Sight::refuses);
 }

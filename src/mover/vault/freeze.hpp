@@ -6,8 +6,8 @@
 
 namespace baokeeper::mover {
 
-/// Fails where so many tokens end that a snapshot, which `takes` so long, would hardly fit between
-/// two of them. It only reads.
+/// For a single server. Fails where so many tokens end that a snapshot, which `takes` so long,
+/// would hardly fit between two of them. It only reads.
 async::Task<Result<Done>> check_calm(Tools& tools, Server leader, async::Duration takes);
 
 /// Leaves a snapshot that has every write, once no server answers any more. True where each one

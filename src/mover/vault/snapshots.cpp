@@ -274,7 +274,7 @@ StepResult snapshot_for_rehearsal(Tools& tools, json::object order) {
   const auto begun = tools.clock.now();
   const auto taken = co_await take_snapshot(tools, *leader, order);
   CO_RETURN_IF_ERROR(taken);
-  if (order.contains("quotas")) {
+  if (order.contains("quotas") && array_at(order, {"addresses"}).size() == 1) {
     const auto calm = co_await check_calm(tools, *leader, tools.clock.now() - begun);
     CO_RETURN_IF_ERROR(calm);
   }

@@ -204,6 +204,31 @@ class Switch(VaultStory):
         self.assertIn("Vault does not know it", other.run("--back", "--yes").stdout)
         self.assert_new_serves()
 
+    def test_a_busy_vault_at_an_address(self):
+        old = self.release(replicas=3, tls=False)
+        mover = self.person(by_address=True)
+        with from_vault.BusyClients(old, token_seconds=20) as clients:
+            clients.await_expiry()
+            # Nobody can tell what a leader has written that stops with its standbys.
+            with mover.at_a_terminal("--yes") as terminal:
+                terminal.until("Stop its standbys now")
+                old.halt(*old.servers())
+                terminal.until("Start the Vault servers")
+                old.start()
+                self.assertEqual(terminal.end(), 1)
+            self.assertIn("leave the leader running", " ".join(terminal.shown.split()))
+            self.assert_vault_serves()
+            clients.await_service()
+            with mover.at_a_terminal("--yes") as terminal:
+                terminal.until("Stop its standbys now")
+                leader = old.leader()
+                old.halt(*old.servers().keys() - {leader})
+                terminal.until("Stop every Vault server now")
+                old.stop()
+                self.assertEqual(terminal.end(), 0)
+        self.assert_new_serves()
+        self.assertEqual(clients.lost(self.vault.leader_endpoint()), 0)
+
 
 class WithTraps(VaultStory):
     @unittest.skipIf(postgres.lacks(), postgres.lacks())
@@ -282,7 +307,7 @@ class Refusals(VaultStory):
         self.assertEqual(move_command.objects(self.namespace, old.namespace), before)
         self.assert_vault_serves()
 
-    def test_a_busy_vault_at_an_address_is_not_frozen(self):
+    def test_a_busy_single_server_at_an_address_is_not_frozen(self):
         old = self.release(tls=False)
         with from_vault.BusyClients(old, token_seconds=5) as clients:
             clients.await_expiry()
