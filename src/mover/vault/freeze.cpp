@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 namespace baokeeper::mover {
 namespace {
@@ -42,27 +43,18 @@ struct Progress {
   std::int64_t index = 0;  // of the snapshot
   int snapshots = 0;
   std::string trouble;
-  std::string standbys_of;  // the leader whose standbys the person was told to stop
-  bool told_to_stop = false;
+  std::string told;
 };
 
-void tell_person(Outage& outage, const Server& leader, bool is_last, Progress& progress) {
-  const std::string& address = leader.endpoint().cluster;
-  if (progress.told_to_stop || (!is_last && progress.standbys_of == address)) {
-    return;
+void tell_person(Outage& outage, const std::string& words, Progress& progress) {
+  if (std::exchange(progress.told, words) != words) {
+    report(outage,
+           api::outage::kSwitching,
+           fmt::format("{} If a server still answers {} s after the freeze, its clients are let in "
+                       "again.",
+                       words,
+                       number_at(outage.order, {"stopSeconds"})));
   }
-  report(
-      outage,
-      api::outage::kSwitching,
-      fmt::format("{} If a server still answers {} s after the freeze, its clients are let in "
-                  "again.",
-                  is_last ? "Vault is frozen, and its snapshot is taken. Stop every Vault server "
-                            "now, and keep them from starting again."
-                          : "Vault is frozen. Stop its standbys now, and leave the leader at " +
-                                address + " running until its snapshot is taken.",
-                  number_at(outage.order, {"stopSeconds"})));
-  progress.standbys_of = address;
-  progress.told_to_stop = is_last;
 }
 
 async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights) {
@@ -84,7 +76,7 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
     if (!frozen.answering) {
       co_return Done{};
     }
-    if (behind && is_single && !progress.told_to_stop && tools.clock.now() >= end_of_tries &&
+    if (behind && is_single && progress.told.empty() && tools.clock.now() >= end_of_tries &&
         (progress.snapshots >= kLeastTries || !frozen.is_at_rest)) {
       co_return make_error(ErrorKind::Conflict,
                            "Vault wrote during every snapshot for more than 30 s, although its "
@@ -93,7 +85,7 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
     }
     // While the standbys stop, no snapshot may be under way that is sure to be too old. One before
     // that suffices where a quiet Vault is stopped all at once.
-    const bool is_first = progress.snapshots == 0 && progress.standbys_of.empty();
+    const bool is_first = progress.snapshots == 0 && progress.told.empty();
     const bool may_try = is_single || frozen.is_alone || is_first;
     if (frozen.leader && behind && frozen.is_at_rest && may_try) {
       const auto index = co_await take_snapshot(tools, servers[*frozen.leader], outage.order);
@@ -105,9 +97,17 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
       ++progress.snapshots;
       // While a leader steps down, it answers nothing else.
       (*sights)[*frozen.leader].answered_at = tools.clock.now();
-    } else if (const bool is_last = !behind && (is_single || frozen.is_alone);
-               is_last || (frozen.leader && !is_single)) {
-      tell_person(outage, servers[frozen.leader.value_or(0)], is_last, progress);
+    } else if (!behind && (is_single || frozen.is_alone)) {
+      tell_person(outage,
+                  "Vault is frozen, and its snapshot is taken. Stop every Vault server now, and "
+                  "keep them from starting again.",
+                  progress);
+    } else if (frozen.leader && !is_single && (behind || progress.told.empty())) {
+      tell_person(outage,
+                  "Vault is frozen. Stop its standbys now, and leave the leader at " +
+                      servers[*frozen.leader].endpoint().cluster +
+                      " running until its snapshot is taken.",
+                  progress);
     }
     const auto paused = co_await pause_until(outage,
                                              end,
