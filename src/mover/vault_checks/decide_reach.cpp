@@ -247,8 +247,8 @@ void judge_network(const VaultFacts& facts, const Wish& wish, Verdict& verdict) 
     verdict.findings.push_back(
         {Grade::Warning,
          "ClientsAdmitted",
-         "The network policy admits no client to the new servers. Name them in "
-         "spec.network.trustedIngressPeers before they change their address."});
+         "The operator's network policy admits no client to the new servers. Unless a policy of "
+         "your own does, name them in spec.network.trustedIngressPeers."});
   }
 }
 

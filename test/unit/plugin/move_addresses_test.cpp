@@ -37,7 +37,10 @@ struct MoveAddresses : testing::Test {
   std::size_t in_the_way(const std::string& home, const std::string& spec) const {
     const Object policy =
         yaml_object("{metadata: {name: p, namespace: " + home + "}, spec: {" + spec + "}}");
-    return policies_in_the_way(move, std::vector<Object>(1, policy), set).size();
+    return static_cast<std::size_t>(
+        std::ranges::count(policies_in_the_way(move, std::vector<Object>(1, policy), set),
+                           moving::Finding::Grade::Blocks,
+                           &moving::Finding::grade));
   }
 
   const Object set = yaml_object(
@@ -72,9 +75,62 @@ TEST_F(MoveAddresses, AnotherPolicyMayAllowWhatOneLacks) {
                        policy("old", "ingress: [{}]"),
                        policy("shop", "egress: [{ports: [{port: 8200}]}]"),
                        policy("shop", "egress: [{ports: [{port: 8203}]}]")};
-  EXPECT_EQ(policies_in_the_way(move, policies, set), std::vector<std::string>());
+  EXPECT_TRUE(policies_in_the_way(move, policies, set).empty());
   policies[1] = policy("old", "ingress: [{from: [{podSelector: {matchLabels: {app: nobody}}}]}]");
   EXPECT_EQ(policies_in_the_way(move, policies, set).size(), 1U);
+}
+
+TEST_F(MoveAddresses, EachClientOfTheOldServersIsAdmittedToTheNewOnes) {
+  const auto admitting = [](const std::string& peers) {
+    return yaml_object(
+        "{metadata: {name: p, namespace: old}, spec: {podSelector: {matchLabels: {app: bao}}, "
+        "ingress: [{from: [" +
+        peers + "]}]}}");
+  };
+  const auto trusting = [this](const std::string& peers) {
+    move.manifest = yaml_object("spec: {network: {trustedIngressPeers: [" + peers + "]}}");
+  };
+  const std::string shop = "{podSelector: {matchLabels: {app: shop}}}";
+  const std::string office = "{ipBlock: {cidr: 192.0.2.0/24}}";
+  std::vector policies{admitting(shop),
+                       admitting(office),
+                       admitting("{podSelector: {matchLabels: {app: bao}}}, {podSelector: "
+                                 "{matchLabels: {app.kubernetes.io/name: baokeeper-mover}}}")};
+  for (const std::string& enough :
+       {shop,
+        std::string("{podSelector: {}}"),
+        std::string("{namespaceSelector: {}}"),
+        std::string("{podSelector: {matchExpressions: [{key: app, operator: Exists}]}}")}) {
+    trusting(office + ", " + enough);
+    EXPECT_TRUE(policies_in_the_way(move, policies, set).empty()) << enough;
+  }
+  for (const std::string other :
+       {"{namespaceSelector: {matchLabels: {team: monitoring}}}",
+        "{podSelector: {matchLabels: {app: shop, tier: web}}}",
+        "{podSelector: {matchExpressions: [{key: tier, operator: DoesNotExist}]}}"}) {
+    trusting(office + ", " + other);
+    EXPECT_EQ(policies_in_the_way(move, policies, set).size(), 1U) << other;
+  }
+  // In another namespace the same words name other pods.
+  move.namespace_ = "new";
+  trusting(shop);
+  const std::string command = policies_in_the_way(move, policies, set).at(0).command;
+  const auto begin = command.find('{');
+  policies.push_back(
+      json::parse(command.substr(begin, command.rfind('}') + 1 - begin)).as_object());
+  EXPECT_EQ(kube::array_at(kube::array_at(policies.back(), {"spec", "ingress"}).at(0).as_object(),
+                           {"from"})
+                .size(),
+            2U);
+  EXPECT_TRUE(policies_in_the_way(move, policies, set).empty()) << command;
+}
+
+TEST_F(MoveAddresses, ClientsThatNoPolicyHasNamedSoFarAreUnknown) {
+  EXPECT_EQ(policies_in_the_way(move, {}, set).at(0).grade, moving::Finding::Grade::Blocks);
+  move.manifest = yaml_object("spec: {network: {trustedIngressPeers: [{podSelector: {}}]}}");
+  EXPECT_EQ(policies_in_the_way(move, {}, set).at(0).grade, moving::Finding::Grade::Warning);
+  move.manifest = yaml_object("spec: {network: {trustedIngressPeers: [{namespaceSelector: {}}]}}");
+  EXPECT_TRUE(policies_in_the_way(move, {}, set).empty());
 }
 
 TEST_F(MoveAddresses, AServiceKeepsItsAddressesAndComesBackAsItWas) {

@@ -85,9 +85,7 @@ Findings check_policies(Move& move, const Object& stateful_set) {
     }
     policies = std::move(*own);
   }
-  for (std::string& words : policies_in_the_way(move, policies, stateful_set)) {
-    found.push_back({Grade::Blocks, "ClientPolicies", std::move(words), {}, "ClientPolicies"});
-  }
+  std::ranges::move(policies_in_the_way(move, policies, stateful_set), std::back_inserter(found));
   return found;
 }
 

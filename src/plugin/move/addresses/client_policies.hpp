@@ -6,10 +6,10 @@
 
 namespace baokeeper::plugin::moving {
 
-/// A sentence for each that lets clients reach the old servers, and seemingly not the new ones.
+/// Where they let clients reach the old servers, and seemingly not the new ones.
 /// `policies` may be of any namespace.
-std::vector<std::string> policies_in_the_way(const Move& move,
-                                             const std::vector<Object>& policies,
-                                             const Object& stateful_set);
+Findings policies_in_the_way(const Move& move,
+                             const std::vector<Object>& policies,
+                             const Object& stateful_set);
 
 }  // namespace baokeeper::plugin::moving
