@@ -127,6 +127,7 @@ struct StepPlace {
   std::string namespace_;
   std::string container;
   std::string program;
+  std::chrono::seconds limit{};  // of a step; 0: as long as the pod lives
 };
 
 /// Why a pod does not run, in Kubernetes' words; "" where it does not say.

@@ -211,7 +211,7 @@ Result<Object> run_step_at(Move& move,
                            const Object& order) {
   Call call{{"exec", place.pod, "--container=" + place.container, "--stdin"},
             json::serialize(order),
-            step == "outage" ? kLookLimit : kStepLimit};
+            place.limit.count() > 0 ? place.limit : kStepLimit};
   if (!place.namespace_.empty()) {
     call.words.push_back("--namespace=" + place.namespace_);
   }
@@ -230,8 +230,9 @@ Result<Object> run_step_at(Move& move,
 }
 
 Result<Object> run_step(Move& move, const std::string& step, const Object& order) {
+  const auto limit = step == "outage" ? kLookLimit : kStepLimit;
   return run_step_at(
-      move, {move.mover_pod, move.mover_namespace, "mover", "/baokeeper"}, step, order);
+      move, {move.mover_pod, move.mover_namespace, "mover", "/baokeeper", limit}, step, order);
 }
 
 }  // namespace baokeeper::plugin::moving

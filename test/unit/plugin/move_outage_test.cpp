@@ -94,7 +94,7 @@ TEST_F(MoveOutage, GoesBackPastAMinorityOfNewServersOnADeadNode) {
   for (const char* words : {"get openbaocluster", "apply", "delete"}) {
     stage.kubectl.answer(words, Answer{});
   }
-  stage.kubectl.answer("get statefulsets,pods", object(R"({"items": [{
+  stage.kubectl.answer("get statefulsets,pods", object(R"({"items": [{"kind": "Pod",
     "metadata": {"name": "bao-0", "deletionTimestamp": "2026-12-24T12:59:00Z"},
     "spec": {"nodeName": "node-7"}, "status": {"conditions": [
       {"type": "ContainersReady", "status": "True"},
@@ -102,6 +102,17 @@ TEST_F(MoveOutage, GoesBackPastAMinorityOfNewServersOnADeadNode) {
   vault_progress(move)["voters"] = 1;
   EXPECT_NE(remove_cluster(move).error().message.find("on node node-7"), std::string::npos);
   vault_progress(move)["voters"] = 3;
+  EXPECT_TRUE(remove_cluster(move));
+}
+
+TEST_F(MoveOutage, GoesBackBeforeKubernetesHasNoticedThatNode) {
+  vault_progress(move) = {{kReleased, true}, {"voters", 3}};
+  for (const char* words : {"get openbaocluster", "apply", "delete"}) {
+    stage.kubectl.answer(words, Answer{});
+  }
+  stage.kubectl.answer("get statefulsets,pods", object(R"({"items": [{"kind": "Pod",
+    "metadata": {"name": "bao-0", "deletionTimestamp": "2026-12-24T12:59:00Z"},
+    "status": {"conditions": [{"type": "Ready", "status": "True"}]}}]})"));
   EXPECT_TRUE(remove_cluster(move));
 }
 

@@ -66,7 +66,10 @@ Result<Object> read_new_cluster(Move& move, const std::string& name);
 Result<Object> run_step_in(Move& move,
                            const Object& cluster,
                            const std::string& step,
-                           Object order);
+                           Object order,
+                           std::chrono::seconds limit = {});
+/// For a question on the way back, when the leader's node may have died a moment ago.
+inline constexpr std::chrono::seconds kBriefly{5};
 /// Vault's own rate limits, which the snapshot lacks where a freeze has changed them.
 Result<Done> restore_quotas(Move& move, const Object& cluster);
 /// Shows every difference from `before`. The error says that data is missing.

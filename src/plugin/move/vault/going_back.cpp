@@ -26,7 +26,7 @@ Result<Done> remove_restored(Move& move) {
 Result<Done> check_token_is_vaults(Move& move) {
   const auto cluster = read_new_cluster(move, move.name);
   const Object request{{"method", "GET"}, {"path", "auth/token/lookup-self"}};
-  const auto answer = cluster ? run_step_in(move, *cluster, "request", request) : cluster;
+  const auto answer = cluster ? run_step_in(move, *cluster, "request", request, kBriefly) : cluster;
   const auto made_at = answer ? kube::number_at(*answer, {"body", "data", "creation_time"}) : 0;
   if (made_at > kube::number_at(vault_progress(move), {"frozenAt"}, made_at)) {
     return stopped(

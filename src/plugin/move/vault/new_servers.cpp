@@ -56,8 +56,11 @@ Result<std::string> look_at_restore(Move& move, bool available) {
 
 /// 0 where that is unknown.
 std::int64_t count_voters(Move& move, const Object& cluster) {
-  const auto answer = run_step_in(
-      move, cluster, "request", {{"method", "GET"}, {"path", "sys/storage/raft/configuration"}});
+  const auto answer = run_step_in(move,
+                                  cluster,
+                                  "request",
+                                  {{"method", "GET"}, {"path", "sys/storage/raft/configuration"}},
+                                  kBriefly);
   const json::value tree = answer ? *answer : Object();
   const auto told =
       std::ranges::count_if(chart::Node{&tree, {}, {}}["body.data.config.servers"].items(),
@@ -69,7 +72,8 @@ std::int64_t count_voters(Move& move, const Object& cluster) {
 }
 
 /// Servers that are no majority of the `voters` cannot lead, so they revoke and rotate nothing. On
-/// a node that has died, they would hold Vault up for as long as that is away.
+/// a node that has died, they would hold Vault up for as long as that is away, and Kubernetes needs
+/// most of a minute to notice that.
 Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
   const auto cluster =
       read_object(move, move.namespace_, full_name(kube::kOpenBaoClusters), move.name);
@@ -85,11 +89,11 @@ Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
   const json::value list = kube::parse_or_null(*text);
   const auto left = chart::Node{&list, {}, {}}["items"].items();
   std::string words = "The new servers are still there.";
-  bool all_lost = list.is_object();
+  bool all_ending = list.is_object();
   for (const chart::Node& one : left) {
     const Object& object = one.value->as_object();
     const bool is_lost = kube::is_deleting(object) && lost_since(object);
-    all_lost = all_lost && is_lost;
+    all_ending = all_ending && kube::is_deleting(object) && one["kind"].text() == "Pod";
     // A last leader finds nobody to hand over to, and uses its whole grace period while clients
     // wait.
     if (kube::number_at(object, {"metadata", "deletionGracePeriodSeconds"}) > 2 && !is_lost) {
@@ -103,7 +107,7 @@ Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
                        ", which does not respond. If that is off, delete the pod with --force.";
   }
   const bool is_over =
-      all_lost && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters);
+      all_ending && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters);
   return is_over ? "" : words;
 }
 
@@ -121,7 +125,8 @@ Result<Object> read_new_cluster(Move& move, const std::string& name) {
 Result<Object> run_step_in(Move& move,
                            const Object& cluster,
                            const std::string& step,
-                           Object order) {
+                           Object order,
+                           std::chrono::seconds limit) {
   const auto parsed = api::parse_cluster(cluster);
   RETURN_IF_ERROR(parsed);
   const bool tls = parsed->tls_enabled();
@@ -133,7 +138,7 @@ Result<Object> run_step_in(Move& move,
   std::string leader = first_pod(ask_for_leader(move.world, parsed->key.name, move.namespace_));
   leader = leader.empty() ? api::pod_name(*parsed, 0) : leader;
   const StepPlace place{
-      leader, move.namespace_, std::string(kBaoContainer), std::string(api::kPodProgram)};
+      leader, move.namespace_, std::string(kBaoContainer), std::string(api::kPodProgram), limit};
   return run_step_at(move, place, step, order);
 }
 
