@@ -57,6 +57,22 @@ void tell_person(Outage& outage, const std::string& words, Progress& progress) {
   }
 }
 
+void name_running(Outage& outage,
+                  const std::vector<Server>& servers,
+                  const std::vector<Sight>& sights) {
+  std::string running;
+  for (std::size_t place = 0; place < servers.size(); ++place) {
+    if (sights[place].role != Role::Silent) {
+      running +=
+          (running.empty() ? "These still answer: " : ", ") + servers[place].endpoint().cluster;
+    }
+  }
+  if (text_at(outage.state, {"waiting"}) != running) {
+    outage.state["waiting"] = running;
+    report(outage, api::outage::kSwitching);
+  }
+}
+
 async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights) {
   Tools& tools = outage.tools;
   const std::vector<Server> servers = servers_of(tools, outage.order);
@@ -66,6 +82,7 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
   for (Progress progress;;) {
     const Frozen frozen = judge_frozen(*sights, tools.clock.now());
     const bool behind = progress.index == 0 || frozen.needed > progress.index;
+    name_running(outage, servers, *sights);
     if (behind && frozen.is_leaderless) {
       co_return make_error(ErrorKind::Conflict,
                            "Vault's leader was gone before a snapshot had its last write, so "

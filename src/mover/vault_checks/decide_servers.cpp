@@ -211,6 +211,8 @@ void judge_peers(const VaultFacts& facts, Verdict& verdict) {
       unused.push_back(server.address);
     }
   }
+  // Behind NAT or a load balancer, only the person knows which server an address leads to.
+  const bool may_be_named = unused.size() + 1 >= peers.size();
   for (const auto& element : peers) {
     const auto* peer = element.if_object();
     if (peer == nullptr || flag_at(*peer, {"leader"})) {
@@ -230,11 +232,13 @@ void judge_peers(const VaultFacts& facts, Verdict& verdict) {
          check,
          fmt::format(
              "Raft lists the server {} at {}, and none of the addresses belongs to it. It could "
-             "take over when the others are stopped. Add its API address to --address.{}",
+             "take over when the others are stopped. Add its API address to --address{}.{}",
              id,
              at,
+             may_be_named ? ", unless one of them leads to it under another name" : "",
              down ? " Vault calls it unhealthy; if it is gone for good, take it out of Raft." : ""),
-         down ? "vault operator raft remove-peer " + shell_word(id) : ""});
+         down ? "vault operator raft remove-peer " + shell_word(id) : "",
+         may_be_named ? check : ""});
   }
   verdict.pass(check, "Every server in Raft has one of the addresses.");
 }

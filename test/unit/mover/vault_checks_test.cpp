@@ -92,6 +92,10 @@ TEST_F(VaultVerdict, EachPeerNeedsAnAddressOfItsOwn) {
   facts.servers.push_back({"https://c.example.com:8200", {}, facts.servers[0].seal});
   EXPECT_THAT(found("AllServersNamed").words, HasSubstr("c at 10.0.0.3:8201"));
   EXPECT_EQ(found("AllServersNamed").command, "") << "nothing says that the server is gone";
+  EXPECT_EQ(found("AllServersNamed").skip, "AllServersNamed") << "there are enough addresses";
+  facts.servers[2].address = facts.servers[1].address;
+  EXPECT_EQ(found("AllServersNamed").skip, "");
+  facts.servers[2].address = "https://c.example.com:8200";
   facts.autopilot = data(R"({"servers": {"c": {"healthy": false}}})");
   EXPECT_EQ(found("AllServersNamed").command, "vault operator raft remove-peer c");
   facts.ha_status = data(

@@ -80,7 +80,7 @@ Findings check_directory(const Move& move) {
     return {{Finding::Grade::Blocks,
              "Files",
              "Directory " + directory.string() +
-                 " has the manifests of a cluster in another namespace. Run the command in another "
+                 " has a cluster.yaml that is not of this move. Run the command in another "
                  "directory."}};
   }
   const bool writable = write_whole(directory / ".trial", "\n");
