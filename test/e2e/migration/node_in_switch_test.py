@@ -1,5 +1,7 @@
 """A node dies while Vault is off, and another before the way back. A majority of Vault's servers suffices for both."""
 
+import time
+
 from dev.stage import workers
 from dev.stage.cases.story import SKIPPED, main
 from dev.stage.cases.workers_story import WorkersStory
@@ -35,7 +37,11 @@ class NodeInSwitch(WorkersStory):
             clients.await_service()
         self.assertEqual(clients.lost(), 0)
         self.kill_node_of("bao-0")
-        self.assertEqual(person.run("--back", "--yes").returncode, 0)
+        with person.at_a_terminal("--back", "--yes") as terminal:
+            began = time.monotonic()
+            terminal.until("The old servers serve again")
+            self.record(seconds_to_go_back=time.monotonic() - began)
+            self.assertEqual(terminal.end(), 0)
         self.assertTrue(old.write(old.leader_endpoint(), "back", "yes"))
 
 

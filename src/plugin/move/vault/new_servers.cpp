@@ -18,6 +18,9 @@ namespace baokeeper::plugin::moving {
 namespace {
 
 constexpr const auto& kRestoreState = schema::kOpenBaoCluster.status.workload.restoreFrom;
+/// A server whose peer has died does not end by itself, and would use its whole minute while
+/// clients wait.
+constexpr const char* kShortGrace = "--grace-period=2";
 
 bool has_data(const Object& cluster) {
   return flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
@@ -88,27 +91,45 @@ Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
   RETURN_IF_ERROR(text);
   const json::value list = kube::parse_or_null(*text);
   const auto left = chart::Node{&list, {}, {}}["items"].items();
-  std::string words = "The new servers are still there.";
+  std::string names;
+  std::string advice;
+  std::vector<std::string> running{kShortGrace};
+  std::int64_t lost = 0;
   bool all_ending = list.is_object();
   for (const chart::Node& one : left) {
     const Object& object = one.value->as_object();
-    const bool is_lost = kube::is_deleting(object) && lost_since(object);
-    all_ending = all_ending && kube::is_deleting(object) && one["kind"].text() == "Pod";
-    // A last leader finds nobody to hand over to, and uses its whole grace period while clients
-    // wait.
-    if (kube::number_at(object, {"metadata", "deletionGracePeriodSeconds"}) > 2 && !is_lost) {
-      static_cast<void>(remove_objects(
-          move, move.namespace_, {"pod/" + one["metadata.name"].text(), "--grace-period=2"}));
+    const std::string name = one["metadata.name"].text();
+    const bool is_pod = one["kind"].text() == "Pod";
+    all_ending = all_ending && is_pod && kube::is_deleting(object);
+    names += (names.empty() ? "" : ", ") + one["kind"].text() + " " + name;
+    if (is_pod && !kube::is_deleting(object)) {  // made again while the operator is away
+      running.push_back("pod/" + name);
+    } else if (lost_since(object)) {
+      ++lost;
+      advice += " Pod " + name + " is on node " + one["spec.nodeName"].text() +
+                ", which does not respond. If that is off, delete the pod with --force.";
     }
-    words += !is_lost
-                 ? ""
-                 : " Pod " + one["metadata.name"].text() + " is on node " +
-                       one["spec.nodeName"].text() +
-                       ", which does not respond. If that is off, delete the pod with --force.";
   }
-  const bool is_over =
-      all_ending && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters);
-  return is_over ? "" : words;
+  if (running.size() > 1) {
+    static_cast<void>(remove_objects(move, move.namespace_, running));
+  }
+  if (all_ending && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters)) {
+    return std::string();
+  }
+  return "The new cluster is being deleted" + (names.empty() ? "." : ": " + names + ".") +
+         (2 * lost > voters ? advice : "");
+}
+
+/// With its pods in the same call, because a kubelet keeps to the first grace period that it sees.
+Result<Done> delete_cluster(Move& move, const Object& cluster) {
+  std::vector<std::string> words{full_name(kube::kOpenBaoClusters) + "/" + move.name, kShortGrace};
+  if (const auto parsed = api::parse_cluster(cluster); parsed && !cluster.empty()) {
+    for (int ordinal = 0; ordinal < number_at(cluster, schema::kOpenBaoCluster.spec.replicas);
+         ++ordinal) {
+      words.push_back("pod/" + api::pod_name(*parsed, ordinal));
+    }
+  }
+  return remove_objects(move, move.namespace_, words);
 }
 
 }  // namespace
@@ -226,7 +247,7 @@ Result<Done> remove_cluster(Move& move) {
                                  "keep the new volumes");
     RETURN_IF_ERROR(kept);
   }
-  const auto removed = remove_objects(move, move.namespace_, {kind + "/" + move.name});
+  const auto removed = delete_cluster(move, *cluster);
   RETURN_IF_ERROR(removed);
   const auto gone = await(move, [&move, voters] { return look_at_removal(move, voters); });
   RETURN_IF_ERROR(gone);
