@@ -241,6 +241,12 @@ TEST_F(MoveAddresses, APolicyThatNamesTheOldPodsOrTheirPortIsInTheWay) {
   EXPECT_EQ(in_the_way("shop", anywhere + "}], ports: [{port: 8200, endPort: 8203}]}]"), 0U);
   EXPECT_EQ(in_the_way("shop", anywhere + ", podSelector: {matchLabels: {app: bao}}}]}]"), 1U);
   EXPECT_EQ(in_the_way("shop", "egress: [{to: [{podSelector: {}}], ports: [{port: 8200}]}]"), 0U);
+  for (const std::string pods : {"app: bao", "app.kubernetes.io/name: baokeeper-mover"}) {
+    EXPECT_EQ(in_the_way("old",
+                         "policyTypes: [Egress], podSelector: {matchLabels: {" + pods +
+                             "}}, egress: [{ports: [{port: 8200}]}]"),
+              0U);
+  }
   // In their own namespace it also keeps the new servers from reaching each other.
   EXPECT_EQ(in_the_way("old", "ingress: [{ports: [{port: 8200}]}]"), 2U);
   EXPECT_EQ(in_the_way("old", "ingress: [{from: [{podSelector: {}}]}]"), 0U);

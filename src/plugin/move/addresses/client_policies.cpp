@@ -145,7 +145,7 @@ bool covers(const Object& wide, const Object& narrow) {
   });
 }
 
-/// The old servers admit each other, the mover pod and the operator, too.
+/// The old servers are also reached by each other, by the mover pod and by the operator.
 bool is_client(const Object& peer, const PolicyTarget& old_servers) {
   const Object& labels = kube::object_at(peer, {"podSelector", "matchLabels"});
   return labels.empty() || (!chart::is_among(kube::text_at(labels, {api::kNameLabel}),
@@ -266,18 +266,16 @@ Findings policies_in_the_way(const Move& move,
   for (const Object& policy : policies) {
     const auto key = kube::key_of(policy);
     const std::string title = "NetworkPolicy " + key.namespace_ + "/" + key.name;
-    // The old servers' own rules are about reaching each other.
-    const bool is_theirs =
-        key.namespace_ == before.namespace_ &&
-        !kube::object_at(policy, {"spec", "podSelector"}).empty() &&
-        joining::selects(kube::object_at(policy, {"spec", "podSelector"}), before.labels);
+    Object subjects;
+    subjects["podSelector"] = kube::object_at(policy, {"spec", "podSelector"});
+    kube::make_at(subjects, {"namespaceSelector", "matchLabels"})[kNamespaceName] = key.namespace_;
     // Policies add up, so another one for the same pods may allow it.
     const auto lets_them_out = [&](const Object& other) {
       const Object& pods = kube::object_at(other, {"spec", "podSelector"});
       return kube::key_of(other).namespace_ == key.namespace_ && lets_out_to(other, after) &&
              (pods.empty() || kube::same(pods, kube::object_at(policy, {"spec", "podSelector"})));
     };
-    if (!is_theirs && lets_out_to(policy, before) &&
+    if (is_client(subjects, before) && lets_out_to(policy, before) &&
         std::ranges::none_of(policies, lets_them_out)) {
       block(title + " lets its pods reach the old servers, but not " + target +
             ". Add that first.");
