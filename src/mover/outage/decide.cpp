@@ -51,6 +51,8 @@ Frozen judge_frozen(std::span<const Sight> sights, async::TimePoint now) {
   constexpr std::chrono::milliseconds kRestAfter{100};
   // A machine that hangs for a moment is not off.
   constexpr std::chrono::seconds kOffAfter{3};
+  // A server that has won an election answers nothing until it is ready.
+  constexpr std::chrono::seconds kLeadsAfter{20};
   std::vector<async::TimePoint> votes;
   std::ranges::transform(sights, std::back_inserter(votes), &Sight::voted_at);
   std::ranges::sort(votes, std::greater());
@@ -69,7 +71,10 @@ Frozen judge_frozen(std::span<const Sight> sights, async::TimePoint now) {
       frozen.answering = place;
     }
   }
-  frozen.is_leaderless = !frozen.leader && now - majority_at >= kOffAfter;
+  // A standby that has come back votes before it answers, so a new write shows a majority, too.
+  const auto written_at = std::ranges::max(sights, {}, &Sight::applied_at).applied_at;
+  frozen.is_leaderless = !frozen.answering ||
+                         (!frozen.leader && now - std::max(majority_at, written_at) >= kLeadsAfter);
   return frozen;
 }
 

@@ -87,7 +87,7 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
       co_return make_error(ErrorKind::Conflict,
                            "Vault's leader was gone before a snapshot had its last write, so "
                            "nothing is restored. Next time, leave the leader running until you are "
-                           "told to stop it. " +
+                           "told to stop it, and keep the standbys stopped. " +
                                progress.trouble);
     }
     if (!frozen.answering) {

@@ -224,6 +224,12 @@ class Switch(VaultStory):
                 leader = old.leader()
                 old.halt(*old.servers().keys() - {leader})
                 terminal.until("Stop every Vault server now")
+                # Standbys that come back let Vault write again.
+                until("the leader to step down", lambda: not old.leader())
+                old.start()
+                terminal.until("Stop its standbys now")
+                old.halt(*old.servers().keys() - {until("a leader", old.leader)})
+                terminal.until("Stop every Vault server now")
                 old.stop()
                 self.assertEqual(terminal.end(), 0)
         self.assert_new_serves()

@@ -97,8 +97,10 @@ TEST_F(FrozenVault, StillWritesWhereOnlyTheMoverCannotReachItsStandbys) {
 
 TEST_F(FrozenVault, IsLeaderlessOnlyWithoutAMajority) {
   EXPECT_FALSE(pass(9000, 2, 0, 0).is_leaderless);
-  EXPECT_FALSE(pass(1000, 0, 8, 9, false).is_leaderless);
-  EXPECT_TRUE(pass(2000, 0, 8, 9, false).is_leaderless);
+  EXPECT_FALSE(pass(9000, 1, 0, 0).is_leaderless) << "the other one may have been elected";
+  EXPECT_TRUE(pass(21000, 0, 8, 9, false).is_leaderless);
+  EXPECT_FALSE(pass(100, 0, 9, 9, false).is_leaderless) << "a standby has come back";
+  EXPECT_TRUE(switch_off(3000).is_leaderless);
 }
 
 TEST(OldPods, RunUntilTheKubeletSaysOtherwise) {
