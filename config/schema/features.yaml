@@ -271,7 +271,12 @@ move-with-outage:
   page: switch.md
   level: experimental
   needsWorkers: true
-  tests: [e2e/migration/switch_vault_test.py, e2e/migration/switch_chart_test.py, e2e/migration/switch_clients_test.py, live/switch/from_vault_test.py]
+  tests:
+  - e2e/migration/switch_vault_test.py
+  - e2e/migration/switch_chart_test.py
+  - e2e/migration/switch_clients_test.py
+  - e2e/migration/node_in_switch_test.py
+  - live/switch/from_vault_test.py
   serious: true
   found: >-
     At an address, a busy single server does not move, and clients need a new address. If the mover pod and the command are
