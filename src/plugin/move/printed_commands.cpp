@@ -10,6 +10,16 @@ std::string flags_for(const Move& move, const std::string& namespace_) {
   return flags;
 }
 
+std::string kubectl_command(const Move& move,
+                            const std::string& namespace_,
+                            const std::vector<std::string>& words) {
+  std::string text = "kubectl";
+  for (const std::string& word : words) {
+    text += " " + shell_word(word);
+  }
+  return text + flags_for(move, namespace_);
+}
+
 std::string patch_command(const Move& move,
                           const std::string& object,
                           const std::string& namespace_,

@@ -11,6 +11,10 @@ std::string patch_command(const Move& move,
                           const std::string& namespace_,
                           const Object& fields);
 
+std::string kubectl_command(const Move& move,
+                            const std::string& namespace_,
+                            const std::vector<std::string>& words);
+
 /// The flags that lead kubectl to `namespace_` in the Kubernetes cluster of this move.
 std::string flags_for(const Move& move, const std::string& namespace_);
 

@@ -1,10 +1,14 @@
 """A HashiCorp Vault switches by one command, with a rehearsal under real network policies."""
 
+import shlex
+
 from dev.stage.cases.story import SKIPPED, Story, main
 from dev.stage.clients import api, from_vault
 from dev.stage.services import vault_data
 from dev.stage.services.vault_release import VaultRelease
 from dev.stage.waiting import until
+
+BINDINGS = "/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicybindings"
 
 
 class SwitchVault(Story):
@@ -40,6 +44,30 @@ class SwitchVault(Story):
 
     def test_three_servers(self) -> None:
         self.switch(3)
+
+    def test_the_way_back_where_admission_policies_deny(self) -> None:
+        for binding in api.must("GET", BINDINGS)["items"]:
+            where = f"{BINDINGS}/{binding['metadata']['name']}"
+            self.addCleanup(api.must, "PATCH", where, {"spec": binding["spec"]}, api.MERGE_PATCH)
+            api.must("PATCH", where, {"spec": {"validationActions": ["Deny"]}}, api.MERGE_PATCH)
+        from_vault.load_image()
+        new, old = self.cluster("bao"), VaultRelease(f"{self.namespace}-old")
+        self.addCleanup(api.delete, "Namespace", None, old.namespace, missing_ok=True)
+        api.delete("NetworkPolicy", self.namespace, "deny-all")
+        person = from_vault.person(old.create(), new)
+        person.kill_after("RAFT_STORE")  # the empty cluster runs
+        self.assertEqual(person.run("--back", "--yes").returncode, 0)
+        self.assertEqual(new.claims(), {})
+
+        self.assertEqual(person.run("--yes").returncode, 0)
+        person.heard = ""
+        self.assertEqual(person.run("--back", "--yes").returncode, 0)
+        self.assertIn("data-bao-0", new.claims())
+        for line in person.heard.splitlines():
+            if line.startswith("  kubectl "):
+                self.assertNotIn("denied", person.kubectl(*shlex.split(line)[1:]))
+        self.assertEqual(person.run("--check").returncode, 0)
+        self.assertFalse(new.secret("-unseal-key-copy"))
 
 
 if __name__ == "__main__":

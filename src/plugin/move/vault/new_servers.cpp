@@ -4,6 +4,7 @@
 #include "../../openbao/session.hpp"
 #include "../../view.hpp"
 #include "../addresses/addresses.hpp"
+#include "../printed_commands.hpp"
 #include "from_vault.hpp"
 
 #include "baokeeper/api/cluster.hpp"
@@ -114,6 +115,10 @@ Result<std::string> look_at_removal(Move& move, std::int64_t voters) {
     static_cast<void>(remove_objects(move, move.namespace_, running));
   }
   if (all_ending && (left.empty() ? cluster->empty() : 2 * std::ssize(left) <= voters)) {
+    if (!left.empty()) {
+      say(move,
+          "Not ended yet: " + names + ". That is too few servers to lead, so Vault can start.");
+    }
     return std::string();
   }
   return "The new cluster is being deleted" + (names.empty() ? "." : ": " + names + ".") +
@@ -130,6 +135,17 @@ Result<Done> delete_cluster(Move& move, const Object& cluster) {
     }
   }
   return remove_objects(move, move.namespace_, words);
+}
+
+/// Arguments of kubectl that delete the volumes and keys. The admission policies ask for a reason.
+std::vector<std::vector<std::string>> commands_to_clear(const Move& move) {
+  const std::string reason = "openbao.org/by-hand=The move was taken back.";
+  const std::string own = "--selector=" + std::string(api::kClusterLabel) + "=" + move.name;
+  const std::string copy = "secret/" + move.name + "-unseal-key-copy";
+  return {{"annotate", "--overwrite", copy, reason},
+          {"delete", "--ignore-not-found", copy},
+          {"annotate", "--overwrite", "persistentvolumeclaims,secrets", own, reason},
+          {"delete", "persistentvolumeclaims,secrets", own}};
 }
 
 }  // namespace
@@ -251,26 +267,23 @@ Result<Done> remove_cluster(Move& move) {
   RETURN_IF_ERROR(removed);
   const auto gone = await(move, [&move, voters] { return look_at_removal(move, voters); });
   RETURN_IF_ERROR(gone);
+  const auto commands = commands_to_clear(move);
   if (!unused) {
     say(move,
         "The new cluster's volumes and keys stay, because they have what was written since the "
-        "move. Before another move, delete them or choose another --name: kubectl -n " +
-            move.namespace_ + " delete pvc,secret -l " + std::string(api::kClusterLabel) + "=" +
-            move.name + " && kubectl -n " + move.namespace_ + " delete secret " + move.name +
-            "-unseal-key-copy --ignore-not-found");
+        "move. Before another move, choose another --name, or delete them:");
+    for (const auto& words : commands) {
+      move.world.out << "  " << kubectl_command(move, move.namespace_, words) << "\n";
+    }
     return remove_objects(move, move.namespace_, {"secret/" + move.name + "-root-token"});
   }
-  const auto copy =
-      remove_objects(move, move.namespace_, {"secret/" + move.name + "-unseal-key-copy"});
-  RETURN_IF_ERROR(copy);
-  const auto cleared =
-      kubectl_in(move,
-                 move.namespace_,
-                 {"delete",
-                  "persistentvolumeclaims,secrets",
-                  "--selector=" + std::string(api::kClusterLabel) + "=" + move.name},
-                 "delete the empty server's volume");
-  RETURN_IF_ERROR(cleared);
+  for (const auto& words : commands) {
+    const auto done = kubectl_in(move, move.namespace_, words, "delete the empty server's volume");
+    // A key may have no copy, and a deletion tells whether it needed the reason.
+    if (!done && words.front() == "delete") {
+      return done.error();
+    }
+  }
   return Done{};
 }
 
