@@ -27,6 +27,9 @@ constexpr int kLeastTries = 3;
 constexpr std::string_view kWayToCalm =
     "Stop the clients that log in most, and wait until their tokens have ended. A Helm release, or "
     "a Vault with standbys, moves however busy it is.";
+constexpr std::string_view kStopAll =
+    "Vault is frozen, and its snapshot is taken. Stop every Vault server now, and keep them from "
+    "starting again.";
 constexpr std::chrono::seconds kCalmSample{5};
 constexpr std::chrono::milliseconds kRevocationTakes{100};
 
@@ -115,11 +118,13 @@ async::Task<Result<Done>> await_stop(Outage& outage, std::vector<Sight>* sights)
       // While a leader steps down, it answers nothing else.
       (*sights)[*frozen.leader].answered_at = tools.clock.now();
     } else if (!behind && (is_single || frozen.is_alone)) {
-      tell_person(outage,
-                  "Vault is frozen, and its snapshot is taken. Stop every Vault server now, and "
-                  "keep them from starting again.",
-                  progress);
+      tell_person(outage, std::string(kStopAll), progress);
     } else if (frozen.leader && !is_single && (behind || progress.told.empty())) {
+      if (progress.told == kStopAll) {
+        report(outage,
+               api::outage::kSwitching,
+               "Do not stop the leader yet: Vault has written again, so a standby has come back.");
+      }
       tell_person(outage,
                   "Vault is frozen. Stop its standbys now, and leave the leader at " +
                       servers[*frozen.leader].endpoint().cluster +

@@ -227,7 +227,7 @@ class Switch(VaultStory):
                 # Standbys that come back let Vault write again.
                 until("the leader to step down", lambda: not old.leader())
                 old.start()
-                terminal.until("Stop its standbys now")
+                self.assertIn("Do not stop the leader yet", terminal.until("Stop its standbys now"))
                 old.halt(*old.servers().keys() - {until("a leader", old.leader)})
                 terminal.until("Stop every Vault server now")
                 old.stop()
