@@ -20,7 +20,6 @@ def _with_entrances(values: Json, injects: bool) -> Json:
     """The stand-ins have no Ingress and no Service of the UI."""
     values["server"]["ingress"] = {"enabled": True, "hosts": [{"host": "keys.example.com", "paths": []}]}
     values["ui"] = {"enabled": True, "serviceType": "NodePort"}
-    values["global"]["psp"] = {"enable": False}  # a template of some charts reads it although their values lack it
     values["injector"] = injector.VALUES if injects else {"enabled": False}
     return values
 
