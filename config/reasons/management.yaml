@@ -5,12 +5,31 @@ reasons:
     means: The ServiceAccount can log in.
   InSync:
     under: [OpenBaoConfiguration]
-    means: OpenBao shows it as declared. As the reason of Ready, it allows items that are Unverified.
+    means: >-
+      OpenBao shows the item as declared, and its other fields as the operator left them. As the reason of Ready, it allows
+      items that are Unverified.
   Unverified:
     under: [OpenBaoConfiguration]
     means: >-
       All that OpenBao shows of the item is as declared, and the message names what could not be compared, such as a
-      password. The configuration stays Ready.
+      password, or a field that had its value before the manifest. The configuration stays Ready.
+  LeftBehind:
+    under: [OpenBaoConfiguration, Event]
+    means: >-
+      OpenBao still has a right that Git has withdrawn. That is an item that has left the manifest without `deletionPolicy`, or
+      tokens and leases from before a role was narrowed or deleted. The configuration stays Ready.
+    do: Delete the item, or declare it with a `deletionPolicy` before you remove it. Revoke tokens and leases, or let them expire.
+  UndeclaredChange:
+    under: [OpenBaoConfiguration, Event]
+    means: A field that the manifest does not name is no longer as the operator left it, or could not be reset when it left the manifest.
+    do: Name the field with the value that it is to have, undo the change, or give a write a new `revision` to reset it.
+  AliasTaken:
+    under: [OpenBaoConfiguration, Event]
+    means: Another group or entity has the alias. It may be disabled or have an MFA key, so the operator does not take the alias away.
+    do: Declare that group or entity under its own name, merge the two entities, or delete the alias in OpenBao.
+  ItemAdopted:
+    under: [Event]
+    means: The group or entity that had the item's alias has got the item's name. It keeps its ID, its MFA keys and its other fields.
   ClusterMissing:
     under: [OpenBaoAccess, OpenBaoConfiguration]
     means: There is no such cluster, or this operator does not watch it.
@@ -90,7 +109,7 @@ reasons:
     do: Edit the manifest, or set `spec.drift` to Correct.
   DriftCorrected:
     under: [Event]
-    means: Somebody had changed the item in OpenBao, or a restore had. It is as declared again.
+    means: Somebody had changed the item or the access in OpenBao, or a restore had. It is as declared again.
   ValueNotTaken:
     under: [OpenBaoConfiguration, Event]
     means: OpenBao accepted the request and shows another value, such as the type of a transit key. It is not sent again.
@@ -132,10 +151,10 @@ reasons:
     means: OpenBao warned when it made a key or a certificate, a write changed a field that the manifest does not name, or an unknown field was left out.
   DeletionWaits:
     under: [OpenBaoConfiguration]
-    means: The item has left the manifest. It is deleted after a snapshot, and once the other items are in sync.
+    means: The item has left the manifest. It is deleted after ten seconds, once the other items are in sync, and if it has data, after its leases and a snapshot.
   SnapshotImpossible:
     under: [OpenBaoConfiguration, Event]
-    means: A mount, a key or a secret is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
+    means: A mount, a key, an entity or a secret is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
     do: Mend the backup, or declare the item again with `deletionPolicy` Retain.
   ItemDeleted:
     under: [Event]

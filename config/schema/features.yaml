@@ -286,11 +286,10 @@ configuration:
   title: Policies, mounts and roles from Git
   page: operations/configuration.md
   level: experimental
-  tests: [e2e/security/configuration_test.py, live/management/fields/fields_test.py]
-  serious: true
+  tests: [e2e/security/configuration_test.py, live/management/fields/fields_test.py, live/management/random_changes_test.py]
   found: >-
-    `InSync` does not cover fields that the manifest leaves out, so rights that were added by hand can stay
-    unreported. An item that moves to another manifest can be deleted and made anew.
+    Rights that were added by hand stayed unreported, and an item that moved to another manifest could be deleted. Both are
+    mended. Certificates and batch tokens that were issued under a wider right are not reported.
 other-seals:
   title: The seals of Google Cloud, Azure, OCI and KMIP, and other seal plugins
   page: operations/seal-providers.md

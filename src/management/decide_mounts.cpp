@@ -1,4 +1,6 @@
-#include "decide_mounts.hpp"
+// The mounts of one OpenBao namespace, as its two lists show them. A single mount is never asked
+// for: OpenBao answers 400 for a missing one, and with its parent for a path below one. Pure.
+#include "decide_values.hpp"
 
 #include <fmt/format.h>
 

@@ -3,7 +3,7 @@
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/text.hpp"
 
-#include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <set>
@@ -69,6 +69,18 @@ std::vector<std::string> words_of(const value& value) {
   }
   std::erase(words, std::string());
   return words;
+}
+
+std::string meaning_of(const value& shown) {
+  return shown.is_object() ? kube::canonical_text(shown) : fmt::format("{}", word_set(shown));
+}
+
+bool is_wider(std::string_view field, const value& before, const value& after) {
+  if (before.is_int64() && after.is_int64()) {
+    return before.get_int64() > 0 && before.get_int64() < after.get_int64();
+  }
+  return (field.ends_with("policies") || (before.is_array() && !is_nothing(before))) &&
+         std::ranges::includes(word_set(after), word_set(before));
 }
 
 bool is_zero(const value& value) {

@@ -2,7 +2,6 @@
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/conditions.hpp"
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
@@ -10,8 +9,6 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/base/hash.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 
@@ -22,9 +19,8 @@ std::optional<Outcome> why_busy(const api::Cluster& cluster) {
   if (what.empty()) {
     return std::nullopt;
   }
-  return Outcome{
-      "ClusterBusy",
-      fmt::format("Cluster {} {}. The operator goes on afterwards.", cluster.key.text(), what)};
+  return told(
+      "ClusterBusy", "Cluster {} {}. The operator goes on afterwards.", cluster.key.text(), what);
 }
 
 std::optional<Outcome> why_unmanaged(const api::Cluster& cluster) {
@@ -34,18 +30,18 @@ std::optional<Outcome> why_unmanaged(const api::Cluster& cluster) {
   if (api::management(cluster) == api::Management::On) {
     return std::nullopt;
   }
-  return Outcome{"ManagementOff",
-                 fmt::format("Cluster {} does not take manifests, so nothing is written or taken "
-                             "away. Set its spec.management.enabled to true.",
-                             cluster.key.text())};
+  return told("ManagementOff",
+              "Cluster {} does not take manifests, so nothing is written or taken away. Set its "
+              "spec.management.enabled to true.",
+              cluster.key.text());
 }
 
 Outcome missing_cluster(const ClusterKey& key) {
-  return {"ClusterMissing",
-          fmt::format("spec.cluster: the operator finds no OpenBaoCluster {} in namespace {}. "
-                      "Create it, or correct the field.",
-                      key.name,
-                      key.namespace_)};
+  return told("ClusterMissing",
+              "spec.cluster: the operator finds no OpenBaoCluster {} in namespace {}. Create it, "
+              "or correct the field.",
+              key.name,
+              key.namespace_);
 }
 
 std::uint64_t settings_hash(const api::Cluster& cluster) {

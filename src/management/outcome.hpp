@@ -4,6 +4,9 @@
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/reason.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <string>
 
 namespace baokeeper::management {
@@ -13,7 +16,8 @@ struct Outcome {
   std::string message;
 
   bool good() const {
-    return reason == "InSync" || reason == "Unverified" || reason == "AccessGranted";
+    return reason == "InSync" || reason == "Unverified" || reason == "LeftBehind" ||
+           reason == "AccessGranted";
   }
   /// It passes without a person, so it gets no Warning.
   bool waits() const { return api::manifest_waits(reason); }
@@ -25,7 +29,23 @@ struct Outcome {
            reason != "RefusedByOpenBao" && reason != "AccessObjectRefused" &&
            reason != "RateLimited" && reason != "SecretRefused" && reason != "EnforcementMissing";
   }
+  /// As an Event.
+  bool warns() const {
+    return reason != "ItemDeleted" && reason != "ItemAdopted" &&
+           reason != "ManagementLoginCreated" && reason != "ManagementLoginDeleted";
+  }
+  /// Both messages, under the reason that weighs more.
+  Outcome and_also(Outcome other) const {
+    const bool wins = good() && (!other.good() || reason != "LeftBehind");
+    return {wins ? other.reason : reason,
+            message.empty() ? other.message : message + " " + other.message};
+  }
   bool operator==(const Outcome&) const = default;
 };
+
+template <class... Arguments>
+Outcome told(Reason reason, fmt::format_string<Arguments...> message, Arguments&&... arguments) {
+  return {std::move(reason), fmt::format(message, std::forward<Arguments>(arguments)...)};
+}
 
 }  // namespace baokeeper::management

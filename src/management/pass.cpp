@@ -1,16 +1,11 @@
 #include "pass.hpp"
 
 #include "decide_values.hpp"
-#include "decide_wait.hpp"
 #include "report.hpp"
-#include "session.hpp"
 
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/text.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 namespace baokeeper::management {
 namespace {
@@ -28,10 +23,6 @@ std::string escaped(std::string_view path) {
   return percent_encoded(path.substr(0, end), "/@=+:") + std::string(path.substr(end));
 }
 
-Result<Done> without_answer(const Result<kube::Object>& answer) {
-  return answer ? Result<Done>(Done{}) : answer.error();
-}
-
 }  // namespace
 
 Pass::Pass(const Services& services, Memory& memory, api::Cluster cluster)
@@ -40,13 +31,9 @@ Pass::Pass(const Services& services, Memory& memory, api::Cluster cluster)
       cluster(std::make_shared<const api::Cluster>(std::move(cluster))),
       checked_digest_(cluster_digest()) {}
 
-void Pass::event(bool warning, Reason reason, std::string message) const {
-  services.notify({{kube::kOpenBaoClusters, cluster->key},
-                   cluster->uid,
-                   warning,
-                   std::move(reason),
-                   "Configure",
-                   std::move(message)});
+void Pass::event(Outcome what) const {
+  const kube::Ref ref{kube::kOpenBaoClusters, cluster->key};
+  services.notify({ref, cluster->uid, what.warns(), what.reason, "Configure", what.message});
 }
 
 std::uint64_t Pass::cluster_digest() const {
@@ -110,7 +97,7 @@ async::Task<void> Pass::diagnose(ErrorKind kind) {
   requeue_at(now() + std::chrono::seconds{1});
 }
 
-async::Task<Result<kube::Object>> Pass::send_once(Verb verb, std::string path, kube::Object body) {
+Answer Pass::send_once(Verb verb, std::string path, kube::Object body) {
   bao::Client& bao = services.bao;
   if (verb == Verb::Read) {
     co_return co_await bao.read_at(leader_, token_, std::move(path), {});
@@ -155,7 +142,7 @@ async::Task<void> Pass::name_quotas() {
 }
 
 /// A quota refuses a request before it has any effect, so each one can be sent again.
-async::Task<Result<kube::Object>> Pass::send(Verb verb, std::string path, kube::Object body) {
+Answer Pass::send(Verb verb, std::string path, kube::Object body) {
   const bool changes = verb != Verb::Read && verb != Verb::Schema && verb != Verb::LookUp;
   const async::TimePoint deadline = now() + kLongestWait;
   for (auto pause = kFirstPause;; pause = std::min(2 * pause, kLongestPause)) {
@@ -192,47 +179,39 @@ async::Task<Result<kube::Object>> Pass::send(Verb verb, std::string path, kube::
   }
 }
 
-async::Task<Result<kube::Object>> Pass::read(std::string path) {
-  return send(Verb::Read, std::move(path), {});
+Answer Pass::find(std::string path) {
+  auto shown = co_await read(std::move(path));
+  co_return shown.is(ErrorKind::NotFound) ? kube::Object() : shown;
 }
 
-async::Task<Result<kube::Object>> Pass::schema(std::string path) {
-  return send(Verb::Schema, std::move(path), {});
-}
-
-async::Task<Result<kube::Object>> Pass::list_details(std::string path) {
-  auto listed = co_await read(std::move(path) + std::string(kListQuery));
-  co_return listed.is(ErrorKind::NotFound) ? kube::Object() : listed;
+Answer Pass::list_details(std::string path) {
+  return find(std::move(path) + std::string(kListQuery));
 }
 
 async::Task<Result<std::vector<std::string>>> Pass::list(std::string path) {
   const auto listed = co_await list_details(std::move(path));
-  std::vector<std::string> keys;
   CO_RETURN_IF_ERROR(listed);
-  for (const auto& key : kube::array_at(*listed, {"keys"})) {
-    if (key.is_string()) {
-      keys.emplace_back(key.get_string());
-    }
-  }
+  std::vector<std::string> keys;
+  read_into(keys, kube::at(*listed, {"keys"}));
   co_return keys;
 }
 
-async::Task<Result<Done>> Pass::write(std::string path, kube::Object body) {
+Effect Pass::write(std::string path, kube::Object body) {
   const auto answer = co_await send(Verb::Write, std::move(path), std::move(body));
-  co_return without_answer(answer);
+  co_return done_or_error(answer);
 }
 
-async::Task<Result<kube::Object>> Pass::look_up(std::string path, kube::Object body) {
+Answer Pass::look_up(std::string path, kube::Object body) {
   return send(Verb::LookUp, std::move(path), std::move(body));
 }
 
-async::Task<Result<kube::Object>> Pass::ask(std::string path, kube::Object body) {
+Answer Pass::ask(std::string path, kube::Object body) {
   return send(Verb::Ask, std::move(path), std::move(body));
 }
 
-async::Task<Result<Done>> Pass::remove(std::string path) {
+Effect Pass::remove(std::string path) {
   const auto answer = co_await send(Verb::Delete, std::move(path), {});
-  co_return without_answer(answer);
+  co_return done_or_error(answer);
 }
 
 async::Task<Result<Mounts>> Pass::mounts(std::string ns) {
@@ -249,18 +228,25 @@ std::uint64_t spec_version(const kube::Object& declared) {
 }
 
 Outcome rate_limited(const Memory& memory) {
-  return {"RateLimited",
-          fmt::format(
-              "A rate limit quota of OpenBao{} refuses the operator's requests. It goes on "
-              "where it was once they pass. Raise the rate at sys/quotas/rate-limit, or "
-              "shorten the block_interval.",
-              memory.quotas.empty() ? "" : fmt::format(" ({})", fmt::join(memory.quotas, " or ")))};
+  return told(
+      "RateLimited",
+      "A rate limit quota of OpenBao{} refuses the operator's requests. It goes on where it was "
+      "once they pass. Raise the rate at sys/quotas/rate-limit, or shorten the block_interval.",
+      memory.quotas.empty() ? "" : fmt::format(" ({})", fmt::join(memory.quotas, " or ")));
 }
 
 Outcome refused_by_openbao(std::string_view what, const Error& error) {
-  return {
+  const auto says = [&error](std::string_view words) {
+    return error.message.find(words) != std::string::npos;
+  };
+  return told(
       "RefusedByOpenBao",
-      as_sentence(fmt::format("The operator could not {}: {}", what, trimmed_view(error.message)))};
+      "{}{}",
+      as_sentence(fmt::format("The operator could not {}: {}", what, trimmed_view(error.message))),
+      says("plugin not found")
+          ? " A type that this OpenBao does not have built in needs the cluster's spec.plugins."
+      : says("invalid member group ID") ? " A group takes members only from its own namespace."
+                                        : "");
 }
 
 }  // namespace baokeeper::management

@@ -6,22 +6,28 @@
 #pragma once
 
 #include "access/state.hpp"
-#include "configuration/decide_items.hpp"
-#include "decide_mounts.hpp"
-#include "outcome.hpp"
-#include "retry.hpp"
+#include "configuration/decide_write.hpp"
 
 #include "baokeeper/management/reconciler.hpp"
-
-#include <optional>
 
 namespace baokeeper::management {
 
 inline constexpr const char* kFieldManager = "baokeeper-management";
 
+using Answer = async::Task<Result<kube::Object>>;
+using Effect = async::Task<Result<Done>>;
+/// A step that gives an Outcome ends the comparison of its item with it.
+using Problem = async::Task<std::optional<Outcome>>;
+
+template <class Value>
+Result<Done> done_or_error(const Result<Value>& result) {
+  return result ? Result<Done>(Done{}) : result.error();
+}
+
 struct ConfigurationMemory {
   std::uint64_t digest = 0;           // of the object as it was last compared
   std::uint64_t awaited_cluster = 0;  // digest of the cluster while a snapshot is awaited
+  bool leaves_items = false;          // its deletion would leave something behind
   Retry retry;
 };
 
@@ -51,7 +57,9 @@ struct Memory {
   async::TimePoint next_count{};
   std::map<std::string, HeldAnswer> held_answers;  // by endpoint
   /// The records to put back, by endpoint: OpenBao never got the request that they call pending.
-  std::map<std::string, kube::Object> unsent;
+  std::map<std::string, Record> unsent;
+  std::string record_key;
+  bool has_unkeyed_records = false;
 
   std::uint64_t epoch = 0;  // all below holds only as long as this stays
   async::TimePoint next_resync{};
@@ -59,6 +67,8 @@ struct Memory {
   AccessMemory access;
   std::map<std::string, ConfigurationMemory> configurations;
   std::map<std::string, Progress> progress;
+  /// By item, when it lost a right, and the tokens or leases that may still have that.
+  std::map<std::string, std::pair<api::WallTime, std::vector<std::string>>> issued;
 };
 
 struct Declared;
@@ -79,10 +89,12 @@ class Pass {
   Declared* unconfirmed = nullptr;
   std::size_t writes = 0;  // that were sent to OpenBao
   bool stopped_by_quota = false;
+  bool has_read_record_key = false;
 
   async::TimePoint now() const { return services.clock.now(); }
+  api::WallTime wall_now() const { return services.clock.wall_now(); }
   void requeue_at(async::TimePoint at) { next = std::min(next, at); }
-  void event(bool warning, Reason reason, std::string message) const;
+  void event(Outcome what) const;
   /// Of the cluster as the store has it now; 0 when it is gone.
   std::uint64_t cluster_digest() const;
 
@@ -91,29 +103,30 @@ class Pass {
 
   /// False when the pass has stopped. REQUIRES: it was awaited before requests run side by side.
   async::Task<bool> connect();
-  async::Task<Result<kube::Object>> read(std::string path);
-  async::Task<Result<kube::Object>> schema(std::string path);
+  enum class Verb { Read, Schema, LookUp, Write, Ask, Delete };
+  Answer send(Verb verb, std::string path, kube::Object body);
+  Answer read(std::string path) { return send(Verb::Read, std::move(path), {}); }
+  /// The same, but empty where OpenBao has nothing.
+  Answer find(std::string path);
+  Answer schema(std::string path) { return send(Verb::Schema, std::move(path), {}); }
   /// The whole answer of a list, with its key_info. Empty where there is nothing.
-  async::Task<Result<kube::Object>> list_details(std::string path);
+  Answer list_details(std::string path);
   /// Empty where there is nothing.
   async::Task<Result<std::vector<std::string>>> list(std::string path);
-  async::Task<Result<Done>> write(std::string path, kube::Object body);
+  Effect write(std::string path, kube::Object body);
   /// A POST that changes nothing, and gives the whole answer.
-  async::Task<Result<kube::Object>> look_up(std::string path, kube::Object body);
+  Answer look_up(std::string path, kube::Object body);
   /// A write that gives the whole answer.
-  async::Task<Result<kube::Object>> ask(std::string path, kube::Object body);
-  async::Task<Result<Done>> remove(std::string path);
+  Answer ask(std::string path, kube::Object body);
+  Effect remove(std::string path);
   /// `ns`: "" or an OpenBao namespace with a slash at its end.
   async::Task<Result<Mounts>> mounts(std::string ns);
 
  private:
-  enum class Verb { Read, Schema, LookUp, Write, Ask, Delete };
-
   async::Task<bool> may_change();
   async::Task<void> diagnose(ErrorKind kind);
   async::Task<void> name_quotas();
-  async::Task<Result<kube::Object>> send_once(Verb verb, std::string path, kube::Object body);
-  async::Task<Result<kube::Object>> send(Verb verb, std::string path, kube::Object body);
+  Answer send_once(Verb verb, std::string path, kube::Object body);
 
   bao::Endpoint leader_;
   bao::Token token_;
@@ -129,5 +142,44 @@ Outcome rate_limited(const Memory& memory);
 
 /// What OpenBao's refusal means for one access or item.
 Outcome refused_by_openbao(std::string_view what, const Error& error);
+
+#define CO_RETURN_IF_PROBLEM(step)           \
+  do {                                       \
+    if (auto outcome_of_step = (step)) {     \
+      co_return std::move(*outcome_of_step); \
+    }                                        \
+  } while (false)
+
+#define CO_REFUSE_IF_ERROR(result, what)                    \
+  do {                                                      \
+    if (!(result)) {                                        \
+      co_return refused_by_openbao(what, (result).error()); \
+    }                                                       \
+  } while (false)
+
+// session.cpp
+struct Session {
+  bao::Endpoint leader;
+  bao::Token token;
+};
+
+Outcome no_leader(const api::Cluster& cluster);
+
+/// Nothing, and the pass is stopped, where nobody leads or the login is refused. A missing login is
+/// created if the operator has a root token.
+async::Task<std::optional<Session>> open_session(Pass& pass);
+
+/// An error unless OpenBao then shows `wanted`.
+Effect write_and_read(Pass& pass, std::string path, kube::Object body, kube::Object wanted);
+/// Writes `wanted` unless OpenBao shows it, and reads it back. `whole` has the schema of a path
+/// that the operator owns whole, whose other fields it resets. Gives what OpenBao had, if that
+/// differed.
+Answer keep_as_wanted(Pass& pass, std::string path, kube::Object wanted, Endpoint whole = {});
+
+/// Gives a JWT mount the API server's signing keys, if it has others.
+Effect follow_keys(Pass& pass, std::string mount, Endpoint whole = {});
+
+/// For spec.management.enabled: false.
+async::Task<void> give_up_login(Pass& pass);
 
 }  // namespace baokeeper::management

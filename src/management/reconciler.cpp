@@ -1,19 +1,12 @@
 // The order of one pass: why nothing can be done, what must be compared again, and then accesses
 // and configurations. A pass in which nothing is due makes no request.
-#include "baokeeper/management/reconciler.hpp"
 
 #include "access/accesses.hpp"
 #include "configuration/configurations.hpp"
-#include "decide_wait.hpp"
-#include "report.hpp"
-#include "session.hpp"
 
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/resources/management.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -31,10 +24,7 @@ bool has_declarations(const Services& services, const ClusterKey& key) {
 /// Which objects hear why their cluster is not configured.
 enum class Audience { All, AllButGranted, Unobserved };
 
-async::Task<Result<Done>> report_to_all(const Services& services,
-                                        ClusterKey key,
-                                        Outcome outcome,
-                                        Audience audience) {
+Effect report_to_all(const Services& services, ClusterKey key, Outcome outcome, Audience audience) {
   std::vector<kube::Ref> refs;
   for (const kube::Resource& resource : {kube::kOpenBaoConfigurations, kube::kOpenBaoAccesses}) {
     for (const kube::Cached* cached : services.declarations.of_cluster(key, resource)) {
@@ -54,12 +44,9 @@ async::Task<Result<Done>> report_to_all(const Services& services,
     if (declared.observed() && (stays || audience == Audience::Unobserved)) {
       continue;
     }
-    Result<Done> written = Done{};
-    if (is_access) {
-      written = co_await report(services, declared, outcome);
-    } else {
-      written = co_await report_idle(services, declared, outcome);
-    }
+    auto writing =
+        is_access ? report(services, declared, outcome) : report_idle(services, declared, outcome);
+    const auto written = co_await std::move(writing);
     if (!written && !written.is(ErrorKind::NotFound) && !written.is(ErrorKind::Conflict)) {
       result = written;
     }
@@ -101,6 +88,7 @@ void begin_resync_if_due(Pass& pass) {
   if (changed) {
     memory.configurations.clear();
     memory.progress.clear();
+    memory.issued.clear();
     memory.session_retry = {};
     memory.login_given_up = false;
   }
@@ -125,15 +113,14 @@ async::Task<void> follow_own_keys(Pass& pass) {
   pass.memory.keys_due = pass.stopped.has_value();
   if (!followed && !pass.stopped) {
     pass.event(
-        true,
-        "ManagementFailed",
-        refused_by_openbao(fmt::format("give auth/{} the API server's signing keys", login.mount),
-                           followed.error())
-            .message);
+        {"ManagementFailed",
+         refused_by_openbao(fmt::format("give auth/{} the API server's signing keys", login.mount),
+                            followed.error())
+             .message});
   }
 }
 
-async::Task<Result<Done>> run_pass(Pass& pass) {
+Effect run_pass(Pass& pass) {
   const api::Cluster& cluster = *pass.cluster;
   const auto closed = co_await drop_lone_network_policy(pass);
   CO_RETURN_IF_ERROR(closed);
@@ -163,7 +150,7 @@ async::Task<Result<Done>> run_pass(Pass& pass) {
   }
   if (pass.stopped->reason == "RateLimited" && pass.now() >= pass.memory.next_quota_event) {
     pass.memory.next_quota_event = pass.now() + kQuotaEventEvery;
-    pass.event(true, pass.stopped->reason, pass.stopped->message);
+    pass.event(*pass.stopped);
   }
   // An election is no news for what is in sync, and a quota takes no access away.
   const Audience audience = pass.stopped->waits()   ? Audience::Unobserved

@@ -82,13 +82,9 @@ async::Task<Result<Done>> report(const Services& services,
   co_return co_await patch_declared(services, declared, std::move(patch), "status");
 }
 
-void emit_event(const Services& services, const Declared& declared, bool warning, Outcome what) {
-  services.notify({declared.ref(),
-                   std::string(kube::uid_of(declared.object)),
-                   warning,
-                   std::move(what.reason),
-                   "Configure",
-                   std::move(what.message)});
+void emit_event(const Services& services, const Declared& declared, Outcome what) {
+  const std::string uid(kube::uid_of(declared.object));
+  services.notify({declared.ref(), uid, what.warns(), what.reason, "Configure", what.message});
 }
 
 }  // namespace baokeeper::management

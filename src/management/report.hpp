@@ -38,6 +38,6 @@ async::Task<Result<Done>> report(const Services& services,
                                  std::optional<kube::json::array> items = {},
                                  std::optional<kube::json::array> deleted = std::nullopt);
 
-void emit_event(const Services& services, const Declared& declared, bool warning, Outcome what);
+void emit_event(const Services& services, const Declared& declared, Outcome what);
 
 }  // namespace baokeeper::management

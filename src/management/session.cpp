@@ -1,15 +1,14 @@
-#include "session.hpp"
-
+// The login of spec.management: how it is used, created, kept working and given up. Only the leader
+// is asked, because a standby may show what was there a moment ago. Reactor thread only.
+#include "configuration/decide_drift.hpp"
 #include "decide_values.hpp"
+#include "pass.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/text.hpp"
 #include "baokeeper/resources/management.hpp"
 #include "baokeeper/servers/read.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -83,7 +82,7 @@ async::Task<Result<bao::Token>> log_in(Pass& pass, bao::Endpoint leader) {
   co_return answer->token;
 }
 
-async::Task<Result<Done>> create_with_root_token(Pass& pass, bao::Endpoint leader) {
+Effect create_with_root_token(Pass& pass, bao::Endpoint leader) {
   const Services& services = pass.services;
   const auto root = co_await servers::root_login(services.api, *pass.cluster);
   CO_RETURN_IF_ERROR(root);
@@ -102,31 +101,28 @@ async::Task<Result<Done>> create_with_root_token(Pass& pass, bao::Endpoint leade
       co_return written;
     }
   }
-  pass.event(false,
-             "ManagementLoginCreated",
-             "The operator created the login of spec.management with the root token. It equals an "
-             "administrator's.");
+  pass.event({"ManagementLoginCreated",
+              "The operator created the login of spec.management with the root token. It equals an "
+              "administrator's."});
   co_return Done{};
 }
 
 Outcome refused_login(const api::Cluster& cluster) {
-  return {
-      "ManagementLoginRefused",
-      fmt::format(
-          "Cluster {0} lacks the login of spec.management or refuses it, so nothing is written or "
-          "taken away. Run "
-          "kubectl baokeeper create-login {1} -n {2} with an administrator's token in BAO_TOKEN.",
-          cluster.key.text(),
-          cluster.key.name,
-          cluster.key.namespace_)};
+  return told("ManagementLoginRefused",
+              "Cluster {0} lacks the login of spec.management or refuses it, so nothing is written "
+              "or taken away. Run kubectl baokeeper create-login {1} -n {2} with an "
+              "administrator's token in BAO_TOKEN.",
+              cluster.key.text(),
+              cluster.key.name,
+              cluster.key.namespace_);
 }
 
 }  // namespace
 
 Outcome no_leader(const api::Cluster& cluster) {
-  return {"ClusterBusy",
-          fmt::format("No leader of cluster {} answers. The operator goes on once one does.",
-                      cluster.key.text())};
+  return told("ClusterBusy",
+              "No leader of cluster {} answers. The operator goes on once one does.",
+              cluster.key.text());
 }
 
 async::Task<std::optional<Session>> open_session(Pass& pass) {
@@ -164,28 +160,43 @@ async::Task<std::optional<Session>> open_session(Pass& pass) {
                        : Outcome{"ClusterBusy", "The operator waits for a rate limit quota."};
   }
   if (refused && !std::exchange(memory.was_refused, true)) {
-    pass.event(true,
-               pass.stopped->reason,
-               fmt::format("{} {}", pass.stopped->message, trimmed_view(token.error().message)));
+    pass.event(told(
+        pass.stopped->reason, "{} {}", pass.stopped->message, trimmed_view(token.error().message)));
   }
   memory.session_retry.later(pass.now());
   pass.requeue_at(memory.session_retry.at);
   co_return std::nullopt;
 }
 
-async::Task<Result<Done>> follow_keys(Pass& pass, std::string mount) {
+Effect write_and_read(Pass& pass, std::string path, kube::Object body, kube::Object wanted) {
+  const auto written = co_await pass.write(path, std::move(body));
+  CO_RETURN_IF_ERROR(written);
+  const auto after = co_await pass.find(path);
+  if (after && !shows_all(wanted, *after)) {
+    co_return make_error(ErrorKind::Invalid, "OpenBao accepted " + path + ", and shows another");
+  }
+  co_return done_or_error(after);
+}
+
+Answer keep_as_wanted(Pass& pass, std::string path, kube::Object wanted, Endpoint whole) {
+  const auto shown = co_await pass.find(path);
+  CO_RETURN_IF_ERROR(shown);
+  const kube::Object body = with_resets(wanted, std::move(whole), *shown);
+  if (!shown->empty() && shows_all(body, *shown)) {
+    co_return kube::Object();
+  }
+  const auto written = co_await write_and_read(pass, path, body, wanted);
+  co_return written ? shown : written.error();
+}
+
+Effect follow_keys(Pass& pass, std::string mount, Endpoint whole) {
   const auto keys = co_await pass.services.signing_keys();
   CO_RETURN_IF_ERROR(keys);
-  kube::Object wanted = resources::jwt_configuration(*pass.cluster, *keys);
-  const std::string path = fmt::format("auth/{}/config", mount);
-  const auto shown = co_await pass.read(path);
-  if (!shown && !shown.is(ErrorKind::NotFound)) {
-    co_return shown.error();
-  }
-  if (shown && shows_all(wanted, *shown)) {
-    co_return Done{};
-  }
-  co_return co_await pass.write(path, std::move(wanted));
+  const auto kept = co_await keep_as_wanted(pass,
+                                            fmt::format("auth/{}/config", mount),
+                                            resources::jwt_configuration(*pass.cluster, *keys),
+                                            std::move(whole));
+  co_return done_or_error(kept);
 }
 
 async::Task<void> give_up_login(Pass& pass) {
@@ -210,10 +221,9 @@ async::Task<void> give_up_login(Pass& pass) {
   pass.memory.login.token.reset();
   pass.memory.login_given_up = deleted || (!token && is_refusal(token.error()));
   if (deleted) {
-    pass.event(
-        false,
-        "ManagementLoginDeleted",
-        "The login of spec.management is deleted. Policies, mounts and accesses stay as they are.");
+    pass.event({"ManagementLoginDeleted",
+                "The login of spec.management is deleted. Policies, mounts and accesses stay as "
+                "they are."});
   } else if (!pass.memory.login_given_up) {
     pass.memory.session_retry.later(pass.now());
     pass.requeue_at(pass.memory.session_retry.at);

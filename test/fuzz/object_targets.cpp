@@ -3,11 +3,8 @@
 #include "fuzz/target.hpp"
 #include "job/snapshot/upload_time.hpp"
 #include "management/access/decide_access.hpp"
-#include "management/configuration/decide_fields.hpp"
-#include "management/configuration/decide_mount.hpp"
-#include "management/configuration/names/decide_aliases.hpp"
-#include "management/configuration/names/decide_names.hpp"
-#include "management/configuration/names/decide_references.hpp"
+#include "management/configuration/decide_drift.hpp"
+#include "management/configuration/names/names.hpp"
 #include "plugin/report/gzip.hpp"
 #include "plugin/report/redact.hpp"
 #include "plugin/takeover/takeover.hpp"
@@ -159,9 +156,10 @@ void declared_configuration(std::string_view bytes) {
     management::WriteView view{.item = item, .line = line};
     view.fields = management::written_fields(view);
     view.endpoint = management::Endpoint(item.written);
-    view.record = management::Record::from_json(item.written);
+    view.record = management::Record::from_json(item.written, "key");
     view.live = item.written;
-    (void)management::record_after(view, management::decide_write(view), item.written);
+    (void)management::record_after(view, management::decide_write(view));
+    (void)management::other_fields(view);
   }
 }
 

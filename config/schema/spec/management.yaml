@@ -111,7 +111,8 @@ AccessSpec:
 
 ItemDeletionPolicy:
   description: >-
-    What happens in OpenBao when this item leaves the manifest, or the manifest is deleted; absent means Retain.
+    What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If it is absent, the item
+    stays as with Retain, and status lists it as LeftBehind.
   type: string
   enum: [Retain, Delete]
 
@@ -252,7 +253,7 @@ DeclaredWrite:
     aliases:
       description: >-
         All aliases of identity/group/name/NAME or identity/entity/name/NAME. A group has at most one, and an entity one
-        for each mount. An item that never had this field leaves its aliases alone; taking it out deletes them.
+        for each mount. An item that never had this field only reports a change of its aliases; taking it out deletes them.
       type: array
       maxItems: 64
       x-kubernetes-list-type: map
@@ -307,7 +308,9 @@ DeclaredWrite:
         are always sent once.
       type: boolean
     revision:
-      description: Any text, for example "2". A new value sends the request again, even with once.
+      description: >-
+        Any text, for example "2". A new value sends the request again, even with once, and resets the fields that
+        status reports as UndeclaredChange.
       type: string
       maxLength: 63
     deletionPolicy:

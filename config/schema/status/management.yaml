@@ -26,7 +26,7 @@ ItemStatus:
       description: Namespace of OpenBao that it is in; absent means the root namespace.
       type: string
     state:
-      description: InSync, Unverified where OpenBao does not show all of it, or the reason why it is not in sync.
+      description: InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
       type: string
     message:
       description: What could not be compared, or why the item is not in sync and what to do.
@@ -51,6 +51,14 @@ ItemStatus:
       items:
         description: Name and hash of a field.
         type: string
+    baseline:
+      description: >-
+        Hashes of the fields that the manifest does not name, as the operator left them. A field that has its default is
+        absent. Of a secret it only says that there is one.
+      type: object
+      additionalProperties:
+        description: Hash of this field.
+        type: string
     uuid:
       description: OpenBao's identifier of the mount. No other mount of that path is deleted.
       type: string
@@ -58,8 +66,12 @@ ItemStatus:
       description: Fingerprint of the key or CA that the item stands for. It tells when OpenBao has another one in its place.
       type: string
     deletionPolicy:
-      description: Delete when the item is to be deleted once it leaves the manifest.
+      description: The item's deletionPolicy, which counts once it leaves the manifest.
       type: string
+    leftAt:
+      description: When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.
+      type: string
+      format: date-time
     snapshotRequestedAt:
       description: When the operator asked for the snapshot that must exist before the mount is deleted.
       type: string
@@ -74,7 +86,7 @@ DeclaredStatus:
       type: integer
       format: int64
     items:
-      description: One line for each item of spec, and for each that has left it and is not deleted yet.
+      description: One line for each item of spec, and for each that has left it and is still in OpenBao.
       type: array
       items:
         $ref: ItemStatus

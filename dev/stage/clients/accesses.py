@@ -62,7 +62,6 @@ def readiness(found: Json | None) -> Json:
 
 class _Manifest:
     kind = ""
-    good_reason = ""
 
     def __init__(self, cluster: Cluster, namespace: str, name: str) -> None:
         self.cluster, self.namespace, self.name = cluster, namespace, name
@@ -88,7 +87,7 @@ class _Manifest:
         until(f"{self} to say {reason}", so, seconds, last=self.describe)
 
     def wait_ready(self, seconds: int = 120) -> None:
-        self.wait_reason(self.good_reason, seconds)
+        until(f"{self} to be Ready", lambda: readiness(self.get()).get("status") == "True", seconds, last=self.describe)
 
     def delete(self) -> None:
         api.delete(self.kind, self.namespace, self.name, missing_ok=True)
@@ -101,7 +100,7 @@ class _Manifest:
 class Configuration(_Manifest):
     """An OpenBaoConfiguration, with the name of its cluster unless it gets another."""
 
-    kind, good_reason = "OpenBaoConfiguration", "InSync"
+    kind = "OpenBaoConfiguration"
 
     def __init__(self, cluster: Cluster, name: str = "") -> None:
         super().__init__(cluster, cluster.namespace, name or cluster.name)
@@ -125,7 +124,7 @@ class Configuration(_Manifest):
 
 
 class Access(_Manifest):
-    kind, good_reason = "OpenBaoAccess", "AccessGranted"
+    kind = "OpenBaoAccess"
 
     def apply(self, account: str, **spec: Any) -> None:
         cluster = {"name": self.cluster.name, "namespace": self.cluster.namespace}

@@ -122,8 +122,8 @@ spec:
                         x-kubernetes-preserve-unknown-fields: true
                     deletionPolicy:
                       description: >-
-                        What happens in OpenBao when this item leaves the manifest, or the manifest is deleted; absent
-                        means Retain.
+                        What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If
+                        it is absent, the item stays as with Retain, and status lists it as LeftBehind.
                       type: string
                       enum: [Retain, Delete]
               mounts:
@@ -238,8 +238,8 @@ spec:
                     aliases:
                       description: >-
                         All aliases of identity/group/name/NAME or identity/entity/name/NAME. A group has at most
-                        one, and an entity one for each mount. An item that never had this field leaves its aliases
-                        alone; taking it out deletes them.
+                        one, and an entity one for each mount. An item that never had this field only reports a change
+                        of its aliases; taking it out deletes them.
                       type: array
                       maxItems: 64
                       x-kubernetes-list-type: map
@@ -323,13 +323,15 @@ spec:
                         or rotate are always sent once.
                       type: boolean
                     revision:
-                      description: Any text, for example "2". A new value sends the request again, even with once.
+                      description: >-
+                        Any text, for example "2". A new value sends the request again, even with once, and resets
+                        the fields that status reports as UndeclaredChange.
                       type: string
                       maxLength: 63
                     deletionPolicy:
                       description: >-
-                        What happens in OpenBao when this item leaves the manifest, or the manifest is deleted; absent
-                        means Retain.
+                        What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If
+                        it is absent, the item stays as with Retain, and status lists it as LeftBehind.
                       type: string
                       enum: [Retain, Delete]
           status:
@@ -341,7 +343,7 @@ spec:
                 type: integer
                 format: int64
               items:
-                description: One line for each item of spec, and for each that has left it and is not deleted yet.
+                description: One line for each item of spec, and for each that has left it and is still in OpenBao.
                 type: array
                 items:
                   description: One policy, mount or write.
@@ -358,7 +360,7 @@ spec:
                       type: string
                     state:
                       description: >-
-                        InSync, Unverified where OpenBao does not show all of it, or the reason why it is not in sync.
+                        InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
                       type: string
                     message:
                       description: What could not be compared, or why the item is not in sync and what to do.
@@ -384,6 +386,14 @@ spec:
                       items:
                         description: Name and hash of a field.
                         type: string
+                    baseline:
+                      description: >-
+                        Hashes of the fields that the manifest does not name, as the operator left them. A field that
+                        has its default is absent. Of a secret it only says that there is one.
+                      type: object
+                      additionalProperties:
+                        description: Hash of this field.
+                        type: string
                     uuid:
                       description: OpenBao's identifier of the mount. No other mount of that path is deleted.
                       type: string
@@ -393,8 +403,13 @@ spec:
                         in its place.
                       type: string
                     deletionPolicy:
-                      description: Delete when the item is to be deleted once it leaves the manifest.
+                      description: The item's deletionPolicy, which counts once it leaves the manifest.
                       type: string
+                    leftAt:
+                      description: >-
+                        When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.
+                      type: string
+                      format: date-time
                     snapshotRequestedAt:
                       description: When the operator asked for the snapshot that must exist before the mount is deleted.
                       type: string
@@ -418,7 +433,7 @@ spec:
                       type: string
                     state:
                       description: >-
-                        InSync, Unverified where OpenBao does not show all of it, or the reason why it is not in sync.
+                        InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
                       type: string
                     message:
                       description: What could not be compared, or why the item is not in sync and what to do.
@@ -444,6 +459,14 @@ spec:
                       items:
                         description: Name and hash of a field.
                         type: string
+                    baseline:
+                      description: >-
+                        Hashes of the fields that the manifest does not name, as the operator left them. A field that
+                        has its default is absent. Of a secret it only says that there is one.
+                      type: object
+                      additionalProperties:
+                        description: Hash of this field.
+                        type: string
                     uuid:
                       description: OpenBao's identifier of the mount. No other mount of that path is deleted.
                       type: string
@@ -453,8 +476,13 @@ spec:
                         in its place.
                       type: string
                     deletionPolicy:
-                      description: Delete when the item is to be deleted once it leaves the manifest.
+                      description: The item's deletionPolicy, which counts once it leaves the manifest.
                       type: string
+                    leftAt:
+                      description: >-
+                        When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.
+                      type: string
+                      format: date-time
                     snapshotRequestedAt:
                       description: When the operator asked for the snapshot that must exist before the mount is deleted.
                       type: string

@@ -120,6 +120,8 @@ bool reserved_for_operator(std::string_view path) {
   std::vector<std::string> reserved = denied_paths();
   reserved.emplace_back("sys/seal/");
   reserved.push_back(fmt::format("{}/", kRecordsMount));
+  reserved.push_back(fmt::format("{}/", kRecordsKeyMount));
+  reserved.push_back(fmt::format("sys/mounts/{}/", kRecordsKeyMount));
   reserved.push_back(fmt::format("sys/policies/acl/{}", kAccessPolicyPrefix));
   reserved.push_back(fmt::format("sys/policy/{}", kAccessPolicyPrefix));
   for (const std::string_view below : {"auth/", "sys/auth/", "sys/mounts/auth/"}) {

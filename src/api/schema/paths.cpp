@@ -2231,9 +2231,11 @@ constexpr ItemStatus::ItemStatus(const Field* up, const char* own_name) : Block(
   , fields(this, "fields")
   , revision(this, "revision")
   , reported(this, "reported")
+  , baseline(this, "baseline")
   , uuid(this, "uuid")
   , made(this, "made")
   , deletionPolicy(this, "deletionPolicy")
+  , leftAt(this, "leftAt")
   , snapshotRequestedAt(this, "snapshotRequestedAt")
 {}
 constinit const ItemStatus kItemStatus(nullptr, "");

@@ -1,14 +1,7 @@
 #include "accesses.hpp"
 
-#include "decide_access.hpp"
-#include "decide_policy_name.hpp"
-
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/sentences.hpp"
-
-#include <fmt/format.h>
-
-#include <algorithm>
 
 namespace baokeeper::management {
 namespace {
@@ -152,8 +145,8 @@ async::Task<void> reconcile_accesses(Pass& pass) {
     // Nobody loses an access because it is unknown who may have one.
     obstacle = Outcome{"AccessInvalid",
                        as_sentence("The operator cannot list the namespaces of the cluster's "
-                                   "spec.management.access.namespaceSelector. "
-                                   "Correct it, or use namespaces there. Kubernetes says: " +
+                                   "spec.management.access.namespaceSelector. Correct it, or use "
+                                   "namespaces there. Kubernetes says: " +
                                    listed.error().message)};
   } else {
     const auto opened = co_await write_network_policy(pass, judge_namespaces(pass, rules));
@@ -170,9 +163,9 @@ async::Task<void> reconcile_accesses(Pass& pass) {
     memory.sweep_due = !swept;
     memory.sweep_failed = !swept && !pass.stopped;
     if (memory.sweep_failed) {
-      pass.event(true,
-                 "ManagementFailed",
-                 refused_by_openbao("take away the accesses that are gone", swept.error()).message);
+      pass.event(
+          {"ManagementFailed",
+           refused_by_openbao("take away the accesses that are gone", swept.error()).message});
     }
   }
   const bool failed = obstacle || memory.sweep_due;

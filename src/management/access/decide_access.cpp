@@ -1,10 +1,5 @@
 #include "decide_access.hpp"
 
-#include "decide_policy_name.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include <algorithm>
 #include <set>
 
@@ -121,7 +116,7 @@ std::string hint_on_data_folder(const api::AccessRules& rules, const Grant& gran
 
 std::optional<Outcome> why_invalid(const kube::Object& access, const api::AccessRules& rules) {
   const auto invalid = [](std::string_view what) {
-    return Outcome{"AccessInvalid", fmt::format("{} {}", what, kKeepsRights)};
+    return told("AccessInvalid", "{} {}", what, kKeepsRights);
   };
   const auto prefix = rules.prefix_of(kube::key_of(access).namespace_);
   if (!prefix) {
@@ -159,11 +154,11 @@ std::optional<Outcome> why_invalid(const kube::Object& access, const api::Access
 }
 
 Outcome namespace_not_allowed(const api::Cluster& cluster, std::string_view ns) {
-  return {"NamespaceNotAllowed",
-          fmt::format("Cluster {} does not allow namespace {}. Its administrator can add it to "
-                      "spec.management.access.namespaces.",
-                      cluster.key.text(),
-                      ns)};
+  return told("NamespaceNotAllowed",
+              "Cluster {} does not allow namespace {}. Its administrator can add it to "
+              "spec.management.access.namespaces.",
+              cluster.key.text(),
+              ns);
 }
 
 std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
@@ -178,21 +173,21 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
   grant.prefix = rules.prefix_of(key.namespace_).value_or("");
   const Mount* mount = mounts.serving(grant.prefix);
   if (mount == nullptr || mount->kv_version() == 0 || api::reserved_for_operator(grant.prefix)) {
-    return Outcome{"MountMissing",
-                   fmt::format("No KV mount serves {}. The cluster's administrator can declare one "
-                               "in an OpenBaoConfiguration. {}",
-                               grant.prefix,
-                               kKeepsRights)};
+    return told("MountMissing",
+                "No KV mount serves {}. The cluster's administrator can declare one in an "
+                "OpenBaoConfiguration. {}",
+                grant.prefix,
+                kKeepsRights);
   }
   grant.kv_mount = mount->path;
   grant.kv_version = mount->kv_version();
   if (grant.kv_version == 1 &&
       is_endpoint_of_version_2(grant.prefix.substr(mount->path.size() + 1))) {
-    return Outcome{"AccessInvalid",
-                   fmt::format("{} is an endpoint of KV version 2, so it cannot be given out on a "
-                               "mount of version 1. Use another namespace. {}",
-                               grant.prefix,
-                               kKeepsRights)};
+    return told("AccessInvalid",
+                "{} is an endpoint of KV version 2, so it cannot be given out on a mount of "
+                "version 1. Use another namespace. {}",
+                grant.prefix,
+                kKeepsRights);
   }
   grant.role_name = api::access_role(key);
   grant.policy_name = access_policy(access);
@@ -200,7 +195,7 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
   // Applications of an earlier release may have found their secrets in that folder.
   grant.hint = hint_on_data_folder(rules, grant);
   if (!grant.hint.empty() && !keeps_former) {
-    return Outcome{"AccessInvalid", fmt::format("{} {}", grant.hint, kKeepsRights)};
+    return told("AccessInvalid", "{} {}", grant.hint, kKeepsRights);
   }
   grant.service_account = text_at(access, kAccessFields.serviceAccount);
   grant.audience = rules.audience;
@@ -210,18 +205,14 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
     grant.former_policy = grant.policy;
     grant.policy.insert(0, owner_line(kube::uid_of(access)));
   }
-  // A write keeps the fields that it leaves out, so it also names those that must stay empty.
   grant.role = {{"role_type", "jwt"},
                 {"user_claim", "sub"},
                 {"bound_audiences", kube::json::array{kube::json::value(grant.audience)}},
                 {"bound_subject",
                  fmt::format("system:serviceaccount:{}:{}", key.namespace_, grant.service_account)},
-                {"bound_claims", kube::Object()},
-                {"groups_claim", ""},
                 {"token_policies", kube::json::array{kube::json::value(grant.policy_name)}},
                 {"token_ttl", kTokenSeconds},
-                {"token_max_ttl", kLongestTokenSeconds},
-                {"token_period", 0}};
+                {"token_max_ttl", kLongestTokenSeconds}};
   return grant;
 }
 

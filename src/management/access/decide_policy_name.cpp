@@ -1,11 +1,12 @@
-#include "decide_policy_name.hpp"
+// Whose a policy of OpenBao is. A token names its policies, so a policy that comes back under the
+// same name gives old tokens their rights again. The name therefore has a hash of the access's UID.
+// Earlier releases left that out: such a "former" policy stays for the tokens that are out, as long
+// as something proves that it was written for this very object. Pure.
+#include "decide_access.hpp"
 
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {

@@ -1,16 +1,12 @@
 // Writes the roles and policies of accesses, several at a time. Each is read first, so that a
 // cluster at rest gets no write, and again after a write, so that AccessGranted is what OpenBao
 // shows.
+#include "../configuration/decide_drift.hpp"
+#include "../configuration/writes.hpp"
 #include "../decide_values.hpp"
-#include "../report.hpp"
-#include "../session.hpp"
 #include "accesses.hpp"
-#include "objects.hpp"
-#include "workers.hpp"
 
 #include "baokeeper/api/names.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -21,29 +17,41 @@ struct Batch {
   std::optional<Outcome> obstacle;
   std::optional<api::AccessRules> rules;
   Mounts mounts;
+  Endpoint role;
 };
 
-/// `as_good`: what needs no write either, unless it is empty.
-async::Task<Result<Done>> write_if_different(Pass& pass,
-                                             std::string path,
-                                             kube::Object wanted,
-                                             kube::Object as_good) {
-  const auto shown = co_await pass.read(path);
-  if (!shown && !shown.is(ErrorKind::NotFound)) {
-    co_return shown.error();
+async::Task<Result<Endpoint>> endpoint_at(Pass& pass, std::string path) {
+  const auto document = co_await pass.schema(access_mount() + path);
+  CO_RETURN_IF_ERROR(document);
+  co_return Endpoint(*document,
+                     traits_of({access_mount(), {{"type", "jwt"}}}, access_mount() + path));
+}
+
+/// The operator owns the policy and the role whole, so it also resets what it does not name.
+Effect write_grant(Pass& pass, const Batch& batch, Grant grant) {
+  // The policy comes first: a role may name one that is not there.
+  const std::string path = "sys/policies/acl/" + grant.policy_name;
+  const auto shown = co_await pass.find(path);
+  CO_RETURN_IF_ERROR(shown);
+  const bool is_former =
+      !shown->empty() && kube::text_at(*shown, {"policy"}) == grant.former_policy;
+  const kube::json::string rules(is_former ? grant.former_policy : grant.policy);
+  if (const auto step = decide_policy({}, whole_policy(), rules, *shown); !step.differing.empty()) {
+    const auto written = co_await write_and_read(pass, path, step.body, {{"policy", rules}});
+    CO_RETURN_IF_ERROR(written);
   }
-  if (shown && (shows_all(wanted, *shown) || (!as_good.empty() && shows_all(as_good, *shown)))) {
-    co_return Done{};
-  }
-  const auto written = co_await pass.write(path, wanted);
-  CO_RETURN_IF_ERROR(written);
-  const auto after = co_await pass.read(path);
-  if (!after && !after.is(ErrorKind::NotFound)) {
-    co_return after.error();
-  }
-  if (!after || !shows_all(wanted, *after)) {
-    co_return make_error(ErrorKind::Invalid,
-                         "OpenBao accepted " + path + ", and does not show what was written");
+  const auto was = co_await keep_as_wanted(
+      pass, fmt::format("{}/role/{}", access_mount(), grant.role_name), grant.role, batch.role);
+  CO_RETURN_IF_ERROR(was);
+  // A token keeps the policies that its role had. Earlier ones of this access are deleted.
+  const auto is_foreign = [&grant](const std::string& policy) {
+    return access_of_policy(policy) != access_of_policy(grant.policy_name);
+  };
+  if (std::ranges::any_of(words_of(kube::at(*was, {"token_policies"})), is_foreign)) {
+    pass.event(told("DriftCorrected",
+                    "Role {} of an access had other policies. Its tokens are revoked.",
+                    grant.role_name));
+    co_return co_await revoke_tokens(pass, access_mount(), grant.role_name);
   }
   co_return Done{};
 }
@@ -61,10 +69,9 @@ async::Task<Outcome> grant_one(Pass& pass, const Batch& batch, kube::Object acce
   }
   AccessMemory& memory = pass.memory.access;
   if (!memory.policies_listed || memory.in_doubt.contains(key)) {
-    co_return Outcome{
-        "ClusterBusy",
-        "The operator cannot tell yet which policy in OpenBao belongs to this access. "
-        "If this lasts, the cluster's Event ManagementFailed says why."};
+    co_return Outcome{"ClusterBusy",
+                      "The operator cannot tell yet which policy in OpenBao belongs to this "
+                      "access. If this lasts, the cluster's Event ManagementFailed says why."};
   }
   const auto decided =
       decide_grant(access, *batch.rules, batch.mounts, memory.entries[key].own_former);
@@ -72,34 +79,17 @@ async::Task<Outcome> grant_one(Pass& pass, const Batch& batch, kube::Object acce
     co_return *outcome;
   }
   const auto& grant = std::get<Grant>(decided);
-  const kube::Object policy{{"policy", grant.policy}};
-  kube::Object former;
-  if (!grant.former_policy.empty()) {
-    former["policy"] = grant.former_policy;
-  }
-  // The policy comes first: a role may name one that is not there.
-  auto written =
-      co_await write_if_different(pass, "sys/policies/acl/" + grant.policy_name, policy, former);
-  if (written) {
-    written =
-        co_await write_if_different(pass,
-                                    fmt::format("{}/role/{}", access_mount(), grant.role_name),
-                                    grant.role,
-                                    kube::Object());
-  }
-  if (!written) {
-    co_return refused_by_openbao("write the policy and the role", written.error());
-  }
+  const auto written = co_await write_grant(pass, batch, grant);
+  CO_REFUSE_IF_ERROR(written, "write the policy and the role");
   const auto refused = co_await write_access_objects(pass, std::move(access), grant);
-  co_return refused.value_or(Outcome{
-      "AccessGranted",
-      fmt::format(
-          "ServiceAccount {} may log in, for its paths below {}. ConfigMap {} says where.{}{}",
-          grant.service_account,
-          grant.prefix,
-          api::access_map_name(key.name),
-          grant.hint.empty() ? "" : " ",
-          grant.hint)});
+  co_return refused.value_or(
+      told("AccessGranted",
+           "ServiceAccount {} may log in, for its paths below {}. ConfigMap {} says where.{}{}",
+           grant.service_account,
+           grant.prefix,
+           api::access_map_name(key.name),
+           grant.hint.empty() ? "" : " ",
+           grant.hint));
 }
 
 async::Task<void> grant_some(Pass& pass, Batch& batch) {
@@ -124,7 +114,7 @@ async::Task<void> grant_some(Pass& pass, Batch& batch) {
     // A mount that was applied in the same moment comes next.
     if (reported && !outcome.good() && !outcome.waits() && outcome.reason != "MountMissing" &&
         outcome != before) {
-      emit_event(pass.services, declared, true, outcome);
+      emit_event(pass.services, declared, outcome);
     }
     entry.digest = declared.digest;
     entry.need = AccessEntry::Need::Nothing;
@@ -133,46 +123,50 @@ async::Task<void> grant_some(Pass& pass, Batch& batch) {
 }
 
 /// Enables the JWT mount of applications, and keeps its signing keys current.
-async::Task<std::optional<Outcome>> prepare_mount(Pass& pass, const Mounts& mounts) {
+Problem prepare_mount(Pass& pass, const Mounts& mounts) {
   const Mount* mount = mounts.at(access_mount());
   if (mount != nullptr && is_foreign_access_mount(*mount)) {
-    co_return Outcome{"RefusedByOpenBao",
-                      fmt::format("The operator needs {} for applications, and somebody else has "
-                                  "mounted it. Move that mount with bao auth move.",
-                                  access_mount())};
+    co_return told("RefusedByOpenBao",
+                   "The operator needs {} for applications, and somebody else has mounted it. Move "
+                   "that mount with bao auth move.",
+                   access_mount());
   }
   Result<Done> ready = Done{};
   if (mount == nullptr) {
     pass.memory.access.compare_again();  // its roles went with it
     ready = co_await pass.write(mount_endpoint(access_mount()),
                                 {{"type", "jwt"}, {"description", kAccessMountDescription}});
+  } else if (kube::Object tune = reset_of_mount(*mount); !tune.empty()) {
+    ready = co_await pass.write(fmt::format("sys/mounts/{}/tune", access_mount()), std::move(tune));
   }
   if (ready && !pass.memory.access.mount_checked) {
-    ready = co_await follow_keys(pass, std::string(api::kAccessMount));
+    const auto config = co_await endpoint_at(pass, "/config");
+    CO_REFUSE_IF_ERROR(config, "prepare " + access_mount());
+    ready = co_await follow_keys(pass, std::string(api::kAccessMount), *config);
   }
   pass.memory.access.mount_checked = ready.ok();
-  if (!ready) {
-    co_return refused_by_openbao("prepare " + access_mount(), ready.error());
-  }
+  CO_REFUSE_IF_ERROR(ready, "prepare " + access_mount());
   co_return std::nullopt;
 }
 
-async::Task<std::optional<Outcome>> prepare_batch(Pass& pass, Batch& batch) {
+Problem prepare_batch(Pass& pass, Batch& batch) {
   auto mounts = co_await pass.mounts({});
-  if (!mounts) {
-    co_return refused_by_openbao("read the mounts", mounts.error());
-  }
+  CO_REFUSE_IF_ERROR(mounts, "read the mounts");
   batch.mounts = std::move(mounts).value();
   if (pass.memory.access.connection.empty()) {
     const kube::Ref ref{kube::kConfigMaps,
                         {pass.cluster->key.namespace_, api::connection_map_name(*pass.cluster)}};
     const auto map = co_await pass.services.api.get(ref);
     if (!map) {
-      co_return Outcome{"ClusterBusy", fmt::format("The operator waits for {}.", ref.text())};
+      co_return told("ClusterBusy", "The operator waits for {}.", ref.text());
     }
     pass.memory.access.connection = kube::object_at(*map, {"data"});
   }
-  co_return co_await prepare_mount(pass, batch.mounts);
+  CO_RETURN_IF_PROBLEM(co_await prepare_mount(pass, batch.mounts));
+  const auto role = co_await endpoint_at(pass, "/role/any");
+  CO_REFUSE_IF_ERROR(role, "read the schema");
+  batch.role = *role;
+  co_return std::nullopt;
 }
 
 }  // namespace

@@ -18,7 +18,7 @@ const kube::Cached* find_policy(const Pass& pass, std::string name) {
                                   {pass.cluster->key.namespace_, std::move(name)});
 }
 
-async::Task<Result<Done>> delete_network_policy(Pass& pass) {
+Effect delete_network_policy(Pass& pass) {
   const kube::Cached* live = find_policy(pass, resources::access_policy_name(pass.cluster->key));
   if (live == nullptr) {
     co_return Done{};
@@ -30,7 +30,7 @@ async::Task<Result<Done>> delete_network_policy(Pass& pass) {
 
 }  // namespace
 
-async::Task<Result<Done>> select_namespaces(Pass& pass, kube::Object selector, bool unknown) {
+Effect select_namespaces(Pass& pass, kube::Object selector, bool unknown) {
   AccessMemory& memory = pass.memory.access;
   const auto is_known = [&memory](const auto& one) {
     return one.second.need != AccessEntry::Need::Changed ||
@@ -58,7 +58,7 @@ async::Task<Result<Done>> select_namespaces(Pass& pass, kube::Object selector, b
   co_return Done{};
 }
 
-async::Task<Result<Done>> drop_lone_network_policy(Pass& pass) {
+Effect drop_lone_network_policy(Pass& pass) {
   if (api::policy_mode(*pass.cluster) != api::PolicyMode::Disabled ||
       find_policy(pass, api::network_policy_name(*pass.cluster)) != nullptr) {
     co_return Done{};
@@ -66,7 +66,7 @@ async::Task<Result<Done>> drop_lone_network_policy(Pass& pass) {
   co_return co_await delete_network_policy(pass);
 }
 
-async::Task<Result<Done>> write_network_policy(Pass& pass, std::set<std::string> namespaces) {
+Effect write_network_policy(Pass& pass, std::set<std::string> namespaces) {
   if (namespaces.empty()) {
     co_return co_await delete_network_policy(pass);
   }

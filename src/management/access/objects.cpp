@@ -1,11 +1,9 @@
-#include "objects.hpp"
-
-#include "decide_policy_name.hpp"
+// The ConfigMap and the SecretStore beside an OpenBaoAccess. The access owns them, so Kubernetes
+// deletes them with it. Reactor thread only.
+#include "accesses.hpp"
 
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/management.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -76,9 +74,7 @@ bool belongs_to(const kube::Object& live, std::string_view access) {
 }
 
 /// A new one is created and not applied, so that it never overwrites one that has just come.
-async::Task<Result<kube::Object>> put_beside(kube::Api& api,
-                                             kube::Resource resource,
-                                             kube::Object wanted) {
+Answer put_beside(kube::Api& api, kube::Resource resource, kube::Object wanted) {
   const kube::Ref ref{resource, kube::key_of(wanted)};
   const kube::WriteOptions options{.field_manager = kFieldManager};
   const auto live = co_await api.get(ref);
@@ -98,7 +94,7 @@ async::Task<Result<kube::Object>> put_beside(kube::Api& api,
 }
 
 /// A user who never asked for one need not have its CRD, nor the operator the right to it.
-async::Task<Result<kube::Object>> drop_store(kube::Api& api, ObjectKey access) {
+Answer drop_store(kube::Api& api, ObjectKey access) {
   const kube::Ref ref{kSecretStores, access};
   const auto live = co_await api.get(ref);
   if (!live || !belongs_to(*live, access.name)) {
@@ -118,9 +114,7 @@ Outcome object_refused(std::string_view what, const Error& error) {
 
 }  // namespace
 
-async::Task<std::optional<Outcome>> write_access_objects(Pass& pass,
-                                                         kube::Object access,
-                                                         Grant grant) {
+Problem write_access_objects(Pass& pass, kube::Object access, Grant grant) {
   kube::Api& api = pass.services.api;
   const ObjectKey key = kube::key_of(access);
   const kube::Object connection = pass.memory.access.connection;
@@ -136,10 +130,10 @@ async::Task<std::optional<Outcome>> write_access_objects(Pass& pass,
     store = co_await drop_store(api, key);
   }
   if (store.is(ErrorKind::NotFound)) {
-    co_return Outcome{"AccessObjectRefused",
-                      "spec.secretStore: Kubernetes has no SecretStore of external-secrets.io/v1. "
-                      "Install External Secrets 0.16.2 or "
-                      "later, or remove the field. The ServiceAccount can log in."};
+    co_return Outcome{
+        "AccessObjectRefused",
+        "spec.secretStore: Kubernetes has no SecretStore of external-secrets.io/v1. Install "
+        "External Secrets 0.16.2 or later, or remove the field. The ServiceAccount can log in."};
   }
   if (!store) {
     co_return object_refused("SecretStore " + key.name, store.error());

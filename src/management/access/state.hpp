@@ -2,16 +2,13 @@
 // thousands. Lifetime: a member of Memory.
 #pragma once
 
-#include "../retry.hpp"
+#include "../decide_wait.hpp"
 
-#include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/cluster_key.hpp"
 #include "baokeeper/kube/object.hpp"
 
-#include <cstdint>
 #include <map>
 #include <set>
-#include <string>
 
 namespace baokeeper::management {
 

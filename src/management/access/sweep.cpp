@@ -2,10 +2,6 @@
 // by what the operator saw happen, so it also finds what a restore has brought back, and the policy
 // of an access that was deleted and created again while nobody looked.
 #include "accesses.hpp"
-#include "decide_policy_name.hpp"
-#include "workers.hpp"
-
-#include <algorithm>
 
 namespace baokeeper::management {
 namespace {
@@ -166,7 +162,7 @@ std::vector<std::string> unwanted_paths(Pass& pass,
 
 }  // namespace
 
-async::Task<Result<Done>> sweep_accesses(Pass& pass) {
+Effect sweep_accesses(Pass& pass) {
   const auto mounts = co_await pass.mounts({});
   CO_RETURN_IF_ERROR(mounts);
   Result<std::vector<std::string>> roles = std::vector<std::string>();

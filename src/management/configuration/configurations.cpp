@@ -1,20 +1,16 @@
 #include "configurations.hpp"
 
 #include "../access/accesses.hpp"
-#include "decide_enforcement.hpp"
-#include "decide_traits.hpp"
-#include "finalizer.hpp"
+#include "writes.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <algorithm>
 #include <numeric>
 
 namespace baokeeper::management {
 namespace {
 
 constexpr std::chrono::seconds kCompareEvery{60};
+constexpr std::string_view kMayNeedLaterItem =
+    "RefusedByOpenBao ValueMissing PolicyMissing CannotIssue EnforcementMissing AliasTaken";
 
 Owners owners_of(const Pass& pass) {
   std::multimap<std::string, kube::Object> by_age;
@@ -32,19 +28,15 @@ Owners owners_of(const Pass& pass) {
 }
 
 async::Task<Outcome> sync_item(Comparison& run, Item item, Line& line) {
-  if (auto refused = why_refused(item, item.deletes)) {
-    co_return std::move(*refused);
-  }
+  CO_RETURN_IF_PROBLEM(why_refused(item, item.deletes));
   const Claim claim{
       item, run.declared.ref().key.name, static_cast<std::size_t>(&line - run.lines.data())};
-  bool ignores_case = false;
-  if (run.owners.has_other_spelling(item)) {
-    ignores_case = co_await is_case_ignored(run, item);
-  }
+  const bool ignores_case = co_await has_other_spelling(run, item);
   if (auto twice = run.owners.why_declared_twice(item, claim, ignores_case)) {
     line.applied.clear();
     co_return std::move(*twice);
   }
+  CO_RETURN_IF_PROBLEM(co_await restore_records_mount(run));
   run.ignored.clear();
   const bool is_new = line.applied != item.digest;
   auto syncing = item.kind == Kind::Write ? sync_write(run, item, line)
@@ -53,18 +45,13 @@ async::Task<Outcome> sync_item(Comparison& run, Item item, Line& line) {
   if (run.ignored.empty() || !outcome.good()) {
     co_return outcome;
   }
-  const std::string told = fmt::format("OpenBao has no field {} here, so that has no effect.",
-                                       fmt::join(run.ignored, ", "));
+  const Outcome ignored = told("Unverified",
+                               "OpenBao has no field {} here, so that has no effect.",
+                               fmt::join(run.ignored, ", "));
   if (is_new) {
-    run.event(true, "WriteWarning", item, told);
+    run.event(item, {"WriteWarning", ignored.message});
   }
-  co_return Outcome{"Unverified", outcome.message.empty() ? told : told + " " + outcome.message};
-}
-
-bool may_need_a_later_item(const Outcome& outcome) {
-  return outcome.reason == "RefusedByOpenBao" || outcome.reason == "ValueMissing" ||
-         outcome.reason == "PolicyMissing" || outcome.reason == "CannotIssue" ||
-         outcome.reason == "EnforcementMissing";
+  co_return outcome.and_also(ignored);
 }
 
 /// An item that fails may need one that comes later, so it gets another try. It begins at
@@ -91,7 +78,7 @@ async::Task<void> sync_items(Comparison& run, std::vector<Item> items, Progress&
                            (!run.protections.empty() && line.name.starts_with("identity/") &&
                             (!line.outcome.good() || !was_applied));
       wrote_later = wrote_later || (!refused.empty() && outcome.good() && is_news);
-      if (may_need_a_later_item(outcome)) {
+      if (is_one_of(outcome.reason, kMayNeedLaterItem)) {
         refused.push_back(index);
       }
       // A moment without the API server is no news about the item.
@@ -102,6 +89,7 @@ async::Task<void> sync_items(Comparison& run, std::vector<Item> items, Progress&
         line.reported = hashes_of_fields(items[index]);
       }
       line.deletes = items[index].deletes && !line.applied.empty() && !why_refused(line, true);
+      line.retains = items[index].retains;
       if (run.pass.memory.access.has_news) {
         Declared* const unconfirmed = std::exchange(run.pass.unconfirmed, nullptr);
         co_await reconcile_accesses(run.pass);
@@ -110,78 +98,6 @@ async::Task<void> sync_items(Comparison& run, std::vector<Item> items, Progress&
     }
     open = wrote_later ? std::move(refused) : std::vector<std::size_t>();
   }
-}
-
-std::optional<Outcome> why_removal_waits(const Comparison& run,
-                                         const Line& line,
-                                         std::size_t declared) {
-  // A mistake in the same edit may be why the item is no longer there.
-  for (std::size_t index = 0; index < declared; ++index) {
-    if (!run.lines[index].outcome.good()) {
-      return Outcome{"DeletionWaits",
-                     fmt::format("It has left the manifest, and is deleted once {} is in sync.",
-                                 run.lines[index].text())};
-    }
-  }
-  if (const Claim* inside = line.kind == Kind::Mount ? run.owners.write_below(line) : nullptr) {
-    return Outcome{"DeletionWaits",
-                   fmt::format("It has left the manifest, and OpenBaoConfiguration {} still "
-                               "declares {}. Remove that, or declare the mount again.",
-                               inside->configuration,
-                               inside->place.text())};
-  }
-  return std::nullopt;
-}
-
-async::Task<void> remove_left(Comparison& run, std::vector<Line> before) {
-  const std::size_t declared = run.lines.size();
-  const bool adds_mount = std::ranges::any_of(run.lines, [&before](const Place& line) {
-    return line.kind == Kind::Mount &&
-           std::ranges::none_of(before, [&line](const Place& one) { return one == line; });
-  });
-  std::erase_if(before, [&](const Line& line) {
-    const bool is_renamed = std::ranges::any_of(run.lines, [&line](const Line& one) {
-      return one.kind == line.kind && one.ns == line.ns && !one.applied.empty() &&
-             one.applied == line.applied;
-    });
-    return why_refused(line, line.deletes) || run.owners.declares(line) || is_renamed;
-  });
-  for (const Line& line : before) {
-    // If that fails, a later item at this path resets these fields, as if they had left it.
-    if (!line.deletes && !line.applied.empty()) {
-      [[maybe_unused]] const auto released = co_await release_item(run, line);
-    }
-  }
-  std::erase_if(before, [](const Line& line) { return !line.deletes; });
-  std::ranges::reverse(before);  // what needs another item goes before it
-  for (Line& line : before) {
-    if (run.owners.has_other_spelling(line)) {
-      const bool is_still_declared = co_await is_case_ignored(run, line);
-      if (is_still_declared) {
-        continue;
-      }
-    }
-    const bool has_just_left = !line.outcome.waits() && line.outcome.reason != "SnapshotImpossible";
-    if (line.kind == Kind::Mount && adds_mount && has_just_left && !run.pass.stopped) {
-      run.event(true,
-                "MountDiffers",
-                line,
-                "It stays, because the same edit adds another mount and may be a changed path. To "
-                "delete it, declare it again "
-                "and remove it in an edit of its own.");
-      continue;
-    }
-    std::optional<Outcome> outcome = why_removal_waits(run, line, declared);
-    if (!outcome) {
-      run.pass.unconfirmed = &run.declared;
-      outcome = co_await remove_item(run, line);
-    }
-    if (outcome) {
-      line.outcome = run.pass.stopped ? line.outcome : std::move(*outcome);
-      run.lines.push_back(std::move(line));
-    }
-  }
-  std::reverse(run.lines.begin() + static_cast<std::ptrdiff_t>(declared), run.lines.end());
 }
 
 async::Task<void> compare_configuration(Pass& pass,
@@ -211,11 +127,9 @@ async::Task<void> compare_configuration(Pass& pass,
       progress.lines.size() != items.size()) {
     progress.done = 0;
   }
-  for (std::size_t index = 0; index < items.size(); ++index) {
-    run.lines.push_back(index < progress.done ? progress.lines[index]
-                                              : line_of(items[index], before));
-  }
   for (const Item& item : items) {
+    const std::size_t index = run.lines.size();
+    run.lines.push_back(index < progress.done ? progress.lines[index] : line_of(item, before));
     if (item.name.starts_with("sys/quotas/rate-limit/")) {
       pass.memory.quotas.insert(item.name.substr(item.name.rfind('/') + 1));
     }
@@ -224,13 +138,13 @@ async::Task<void> compare_configuration(Pass& pass,
   run.protections = protections_among(items);
   pass.manifests_were_edited();  // from now on
   pass.unconfirmed = &declared;
+  run.writes_before = pass.writes;
+  run.left = lines_that_have_left(run, before);
+  run.deleted = read_lines(array_at(declared.object, schema::kOpenBaoConfiguration.status.deleted));
   co_await sync_items(run, items, progress);
   progress.lines = pass.stopped_by_quota ? run.lines : std::vector<Line>();
-  run.deleted = read_lines(array_at(declared.object, schema::kOpenBaoConfiguration.status.deleted));
-  co_await remove_left(run, before);
-  if (!deleting) {
-    co_await find_returned(run);
-  }
+  co_await remove_left(run);
+  co_await find_left_behind(run);
   pass.unconfirmed = nullptr;
   if (pass.stopped) {
     co_return;
@@ -242,19 +156,19 @@ async::Task<void> compare_configuration(Pass& pass,
     written =
         co_await report(services, declared, outcome, to_json(run.lines), to_json(run.deleted));
   }
-  if (written && is_news && !outcome.good() && !outcome.waits()) {
-    emit_event(services, declared, true, outcome);
+  if (written && is_news && outcome.reason != "InSync" && !outcome.waits()) {
+    emit_event(services, declared, outcome);
   }
   if (written) {
     written =
         co_await set_finalizer(services, declared, any_deletes(items) || any_deletes(run.lines));
   }
   memory.awaited_cluster = run.awaits_snapshot ? pass.cluster_digest() : 0;
-  if (written && outcome.good()) {
-    memory.retry = {.at = pass.now() + kCompareEvery};
-  } else {
-    memory.retry.later(pass.now());
-  }
+  memory.retry.later(pass.now());
+  memory.retry = written && outcome.good() ? Retry{pass.now() + kCompareEvery} : memory.retry;
+  memory.retry = run.due == async::TimePoint::max() ? memory.retry : Retry{run.due};
+  memory.leaves_items = std::ranges::any_of(
+      run.lines, [](const Line& line) { return !line.deletes && !line.retains; });
 }
 
 /// Where a quota lets only a part through, an edit comes first, and then what has waited longest.
@@ -275,7 +189,10 @@ void sort_by_urgency(Pass& pass, std::vector<ObjectKey>& keys) {
 
 }  // namespace
 
-async::Task<bool> is_case_ignored(Comparison& run, Place item) {
+async::Task<bool> has_other_spelling(Comparison& run, Place item) {
+  if (!run.owners.has_other_spelling(item)) {
+    co_return false;
+  }
   const auto mounts = co_await run.mounts_of(item);
   const Mount* mount = mounts ? (*mounts)->serving(item.name) : nullptr;
   if (item.kind != Kind::Write || mount == nullptr || !ignores_case(*mount, item.name)) {
@@ -296,8 +213,15 @@ async::Task<void> reconcile_configurations(Pass& pass) {
        declarations.of_cluster(pass.cluster->key, kube::kOpenBaoConfigurations)) {
     keys.push_back(cached->key());
   }
-  std::erase_if(memories, [&keys](const auto& one) {
-    return std::ranges::find(keys, one.first, &ObjectKey::name) == keys.end();
+  std::erase_if(memories, [&](const auto& one) {
+    const bool is_gone = std::ranges::find(keys, one.first, &ObjectKey::name) == keys.end();
+    if (is_gone && one.second.leaves_items) {
+      pass.event(told("LeftBehind",
+                      "OpenBaoConfiguration {} is deleted. Its items without deletionPolicy "
+                      "stay in OpenBao, and are no longer watched.",
+                      one.first));
+    }
+    return is_gone;
   });
   std::erase_if(pass.memory.progress,
                 [&memories](const auto& one) { return !memories.contains(one.first); });

@@ -4,11 +4,7 @@
 
 #include "../pass.hpp"
 #include "../report.hpp"
-#include "decide_endpoint.hpp"
-#include "decide_items.hpp"
-#include "names/decide_names.hpp"
-#include "names/decide_owners.hpp"
-#include "names/decide_references.hpp"
+#include "names/names.hpp"
 
 namespace baokeeper::management {
 
@@ -16,9 +12,7 @@ async::Task<void> reconcile_configurations(Pass& pass);
 
 /// Says why its cluster is not configured. Unless that passes by itself, one that is being deleted
 /// loses its finalizer, and OpenBao keeps all that it has.
-async::Task<Result<Done>> report_idle(const Services& services,
-                                      Declared& declared,
-                                      Outcome outcome);
+Effect report_idle(const Services& services, Declared& declared, Outcome outcome);
 
 /// The comparison of one configuration.
 struct Comparison {
@@ -29,8 +23,11 @@ struct Comparison {
   std::map<std::string, Mounts> mounts;  // by namespace; emptied when one changes
   Resolved resolved;                     // all its items are in one namespace
   Owners owners;
-  std::vector<Item> protections;  // see protections_among()
-  std::vector<Line> deleted;      // status.deleted
+  std::vector<Item> protections;                   // see protections_among()
+  std::vector<Line> deleted;                       // status.deleted
+  std::vector<Line> left;                          // of the items that no manifest has any more
+  std::size_t writes_before = 0;                   // of the pass
+  async::TimePoint due = async::TimePoint::max();  // the end of a grace period
   bool awaits_snapshot = false;
   std::set<std::string> ignored;  // the unknown fields of the item that is being compared
 
@@ -39,17 +36,15 @@ struct Comparison {
   std::optional<Outcome> check_fields(const Endpoint& endpoint,
                                       kube::Object& given,
                                       std::string_view where);
-  void event(bool warning, Reason reason, const Place& place, std::string_view what) const;
+  void event(const Place& place, Outcome what) const;
   void drift_corrected(const Place& place) const;
 };
 
-/// Whether another spelling of this item's name is the same item.
-async::Task<bool> is_case_ignored(Comparison& run, Place item);
+/// Whether a manifest declares it in another letter case, which OpenBao takes for the same item.
+async::Task<bool> has_other_spelling(Comparison& run, Place item);
 
 /// Replaces the references in `value`, or says why one cannot be.
-async::Task<std::optional<Outcome>> resolve_references(Comparison& run,
-                                                       Place place,
-                                                       kube::json::value& value);
+Problem resolve_references(Comparison& run, Place place, kube::json::value& value);
 /// Its ID; empty where OpenBao has none of that name.
 async::Task<Result<std::string>> locate_listed(
     Pass& pass, std::string root, Listed item, std::string accessor, std::string former_id);
@@ -60,11 +55,34 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line);
 
 /// Of an item that has left the manifest and stays in OpenBao: a later item at its path resets none
 /// of its fields.
-async::Task<Result<Done>> release_item(Comparison& run, Place place);
+Effect release_item(Comparison& run, Place place);
 
-/// Deletes what has left the manifest. Nothing when it is gone.
-async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line);
-/// Adds a line for each deleted item that a restore has brought back.
-async::Task<void> find_returned(Comparison& run);
+/// Deletes what has left the manifest. Nothing when it is gone, or stays for good.
+Problem remove_item(Comparison& run, Line& line);
+
+// left_items.cpp, in their order.
+std::vector<Line> lines_that_have_left(const Comparison& run, std::vector<Line> before);
+async::Task<void> remove_left(Comparison& run);
+/// Adds a line for each item that has left and is still there, or that a restore has brought back.
+async::Task<void> find_left_behind(Comparison& run);
+
+// finalizer.cpp
+/// Before anything is deleted. Another manifest may get the item a moment later. `kubectl delete
+/// -f` and the deletion of a namespace take the cluster a moment later, and its data must then
+/// stay.
+inline constexpr std::chrono::seconds kDeletionGrace{10};
+
+/// Writes only where that changes something.
+Effect set_finalizer(const Services& services, Declared& declared, bool wanted);
+
+/// The stored lines. One whose item no longer asks for deletion says so at once.
+std::vector<Line> stored_lines(const kube::Object& configuration);
+
+bool any_deletes(const auto& all) {
+  return std::ranges::any_of(all, [](const auto& one) { return one.deletes; });
+}
+
+/// Whether the items of a configuration that is being deleted are to be deleted now.
+async::Task<bool> may_delete_items(Pass& pass, Declared& declared, ConfigurationMemory& memory);
 
 }  // namespace baokeeper::management

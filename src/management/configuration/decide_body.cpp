@@ -1,13 +1,10 @@
-#include "decide_body.hpp"
-
+// The body of a write. It sets what the manifest names, resets what has left it, and keeps
+// everything else as OpenBao has it. Pure.
 #include "../decide_values.hpp"
-#include "decide_spelling.hpp"
-#include "names/decide_aliases.hpp"
-#include "names/decide_names.hpp"
+#include "decide_write.hpp"
+#include "names/names.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -17,19 +14,17 @@ namespace {
 using kube::json::value;
 
 /// Whether OpenBao derives this field from one that the request changes.
-bool follows_another(const WriteView& view, const kube::Object& before, std::string_view field) {
+bool follows_another(const WriteView& view,
+                     const WriteStep& step,
+                     const kube::Object& before,
+                     std::string_view field) {
   const std::string leader(leading_field(field));
   // Unlike the size of a key, a hash that somebody has chosen may fit the other type, too.
   const bool is_chosen =
       field == "signature_bits" && !agrees(view, field, 0, kube::at(before, {field}));
-  return !leader.empty() && !is_chosen &&
+  return !leader.empty() && !is_chosen && !step.left.contains(leader) &&
          !means_same(kube::at(view.fields, {leader}), kube::at(before, {leader})) &&
          (view.fields.contains(leader) || former_fields(view).contains(leader));
-}
-
-bool has_default(const WriteView& view, const std::string& field, const value& shown) {
-  const value reset = view.endpoint.default_of(field);
-  return is_zero(reset) && shown.is_object() ? is_zero(shown) : agrees(view, field, reset, shown);
 }
 
 /// Where a write resets what it leaves out, that is the truer reset: the schema's default may be
@@ -55,7 +50,7 @@ kube::Object unnamed_fields(const WriteView& view,
     const bool is_set_by_any_write = field == "enable";  // of CORS
     if (!is_unset && !is_set_by_any_write && newest_name(view, field) == field && !is_reset &&
         !names_field(view, view.fields, field) && !is_only_for_creation(field) &&
-        !is_password(field) && !follows_another(view, before, field)) {
+        !is_password(field) && !follows_another(view, step, before, field)) {
       unnamed[field] = as_written(view, field, *shown);
     }
   }
@@ -103,9 +98,7 @@ std::set<std::string> former_fields(const WriteView& view) {
     return names_field(view, view.fields, field) || names_field(view, view.of_relatives, field) ||
            view.generated.contains(field) ||
            view.record.generated.contains(field) ||  // OpenBao may have its only copy
-
-           view.endpoint.parameters.contains(field) ||
-           (field == kAliasesField && view.item.name.starts_with("identity/"));
+           view.endpoint.parameters.contains(field);
   });
   return before;
 }
@@ -129,24 +122,9 @@ bool needs_reset(const WriteView& view, const std::string& field) {
          !has_default(view, field, *shown);
 }
 
-std::vector<std::string> fields_left_behind(const WriteView& view) {
-  std::vector<std::string> fields;
-  for (const std::string& field : former_fields(view)) {
-    const value* shown = shown_value(view, field);
-    const bool stays = shown != nullptr ? view.endpoint.default_of(field).is_null() &&
-                                              !agrees(view, field, {}, *shown)
-                                        : has_hidden_value(view, field);
-    if (view.traits.kv_version == 0 && view.line.fields.contains(field) && stays) {
-      fields.push_back(field);
-    }
-  }
-  return fields;
-}
-
-bool reset_has_failed(const WriteView& view, const std::string& field, const kube::Object& before) {
-  const value* was = value_in(view, before, field);
-  const value* is = view.live ? value_in(view, *view.live, field) : nullptr;
-  return was != nullptr && is != nullptr && kube::same(*was, *is) && !has_default(view, field, *is);
+bool has_default(const WriteView& view, const std::string& field, const value& shown) {
+  const value reset = view.endpoint.default_of(field);
+  return is_zero(reset) && shown.is_object() ? is_zero(shown) : agrees(view, field, reset, shown);
 }
 
 kube::Object request_body(const WriteView& view, const WriteStep& step) {
@@ -206,10 +184,10 @@ std::optional<Outcome> why_it_is_not_sent(const WriteView& view) {
   }
   if (is_unnamed_collection(path) && !view.fields.contains("id") &&
       !view.fields.contains("method_id")) {
-    return Outcome{"ItemInvalid",
-                   fmt::format("Each such request makes another one, whose ID would be lost. Write "
-                               "the path as {}/name/NAME.",
-                               path)};
+    return told("ItemInvalid",
+                "Each such request makes another one, whose ID would be lost. Write the path as "
+                "{}/name/NAME.",
+                path);
   }
   const std::string_view needed = view.traits.only_in_answer;
   const auto keys = words_of(at(view.item.written, written.toSecret.keys));
@@ -221,14 +199,13 @@ std::optional<Outcome> why_it_is_not_sent(const WriteView& view) {
   if (needed.empty() || is_kept || is_signed || is_not_given) {
     return std::nullopt;
   }
-  return Outcome{
-      "ItemInvalid",
-      fmt::format("OpenBao gives {} only in its answer, which would be lost. {} toSecret with {}.",
-                  needed == "*" ? "the result" : needed,
-                  needed == "csr"   ? "Add signedBy, or"
-                  : needed == "url" ? "Write exported: false, or add"
-                                    : "Add",
-                  needed == "*" ? "its keys" : fmt::format("keys: [{}]", needed))};
+  return told("ItemInvalid",
+              "OpenBao gives {} only in its answer, which would be lost. {} toSecret with {}.",
+              needed == "*" ? "the result" : needed,
+              needed == "csr"   ? "Add signedBy, or"
+              : needed == "url" ? "Write exported: false, or add"
+                                : "Add",
+              needed == "*" ? "its keys" : fmt::format("keys: [{}]", needed));
 }
 
 Outcome cannot_be_read_first() {

@@ -1,15 +1,168 @@
-// What spec.drift lets the operator write, and the words for an item that differs.
-#include "decide_items.hpp"
-#include "names/decide_names.hpp"
+// What spec.drift lets the operator write, the baseline of the fields that a manifest does not
+// name, and the words for an item that differs. Pure.
+#include "decide_drift.hpp"
+
+#include "../decide_values.hpp"
+#include "names/names.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/text.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
+#include <algorithm>
 
 namespace baokeeper::management {
+namespace {
+
+using kube::json::value;
+
+/// In front of the hash of a value that neither the manifest nor OpenBao has chosen.
+constexpr std::string_view kFound = "found:";
+
+std::string entry_of(const Hashes& baseline, const std::string& field) {
+  return baseline.contains(field) ? baseline.at(field) : "";
+}
+
+bool has_changed(const Hashes& baseline, const std::string& field, const OtherField& now) {
+  const std::string entry = entry_of(baseline, field);
+  return entry.substr(entry.starts_with(kFound) ? kFound.size() : 0) != now.hash;
+}
+
+}  // namespace
+
+OtherField::OtherField(std::string_view name, const value& shown, value to_default)
+    : reset(std::move(to_default)) {
+  constexpr std::size_t kDigits = 16;
+  is_usual = shown.is_null() || (is_zero(reset) ? is_zero(shown) : means_same(reset, shown));
+  // Status has these hashes too, without a key. So that of a secret only says that there is one.
+  hash =
+      is_usual ? "" : sha256_hex(may_be_secret(name) ? "" : meaning_of(shown)).substr(0, kDigits);
+}
+
+std::optional<OtherFields> other_fields(const WriteView& view) {
+  if (!view.live || view.traits.kv_version != 0 || generates(view.traits, view.fields)) {
+    return std::nullopt;
+  }
+  kube::Object shown = kube::object_at(*view.live, {"connection_details"});  // any, for its plugin
+  for (const auto& field : view.endpoint.fields) {
+    const value* is = value_in(view, *view.live, field.key());
+    shown[newest_name(view, field.key())] =
+        is != nullptr
+            ? *is
+            : kube::at(*view.live, {fmt::format("{}_set", std::string_view(field.key()))});
+  }
+  if (view.mount == "identity" && !declared_aliases(view.item)) {
+    shown[kAliasesField] = aliases_besides(view.owners_aliases, *view.live);
+  }
+  if (kube::at(*view.live, {"type"}) != "internal") {
+    shown.erase(view.traits.moves_by_itself);
+  }
+  std::set<std::string> former;
+  for (const std::string& field : former_fields(view)) {
+    former.insert(newest_name(view, field));
+  }
+  OtherFields others;
+  for (const auto& [key, is] : shown) {
+    const std::string field(key);
+    if (field != "id" && !view.endpoint.parameters.contains(field) &&
+        !names_field(view, view.fields, field) && !names_field(view, view.of_relatives, field)) {
+      OtherField other(
+          field,
+          is,
+          field == kAliasesField ? kube::json::array() : view.endpoint.default_of(field));
+      other.is_usual = other.is_usual || has_default(view, field, is);
+      other.has_left = former.contains(field);
+      other.reset = may_be_secret(field) && is.is_bool() ? value() : other.reset;
+      others.emplace(field, std::move(other));
+    }
+  }
+  return others;
+}
+
+kube::Object with_resets(kube::Object wanted, Endpoint endpoint, const kube::Object& shown) {
+  const WriteView view{.fields = wanted, .endpoint = std::move(endpoint), .live = shown};
+  for (const auto& [field, other] : other_fields(view).value_or(OtherFields())) {
+    if (!other.is_usual && !other.reset.is_null()) {
+      wanted[field] = other.reset;
+    }
+  }
+  return wanted;
+}
+
+std::set<std::string> changed_fields(const Hashes& baseline, const OtherFields& now) {
+  std::set<std::string> changed;
+  for (const auto& [field, other] : now) {
+    if (!baseline.empty() && has_changed(baseline, field, other)) {
+      changed.insert(field);
+    }
+  }
+  return changed;
+}
+
+Hashes next_baseline(const Hashes& known,
+                     const std::optional<OtherFields>& before,
+                     const OtherFields& after,
+                     bool is_revised) {
+  Hashes next{{"*", "default"}};
+  for (const auto& [field, is] : after) {
+    const OtherField& was =
+        before && before->contains(field) ? before->at(field) : OtherField(field, {}, {});
+    const bool stays = before && was.hash == is.hash;
+    const std::string found = std::string(kFound) + is.hash;
+    std::string entry = is.hash;
+    if (was.has_left) {
+      // What a reset has not changed is no part of the baseline.
+      entry = !stays || is.is_usual ? is.hash : is_revised || is.reset.is_null() ? found : "";
+    } else if (known.empty()) {
+      entry = stays && !is.is_usual && !is.reset.is_null() ? found : is.hash;
+    } else if (stays || (before && has_changed(known, field, was))) {
+      entry = entry_of(known, field);
+    }
+    if (!entry.empty()) {
+      next[field] = entry;
+    }
+  }
+  return next;
+}
+
+Outcome with_other_fields(Outcome outcome,
+                          const Item& item,
+                          const Hashes& baseline,
+                          const OtherFields& now) {
+  const std::set<std::string> changed = changed_fields(baseline, now);
+  std::vector<std::string> found;
+  for (const auto& [field, entry] : baseline) {
+    if (entry.starts_with(kFound) && !changed.contains(field)) {
+      found.push_back(field);
+    }
+  }
+  if (!found.empty() && outcome.good()) {
+    outcome = outcome.and_also(told("Unverified",
+                                    "OpenBao keeps {}, which the manifest does not name.",
+                                    fmt::join(found, ", ")));
+  }
+  // What is sent once is there for people to change.
+  const bool is_theirs = flag_at(item.written, schema::kDeclaredWrite.once);
+  return changed.empty() ? outcome
+                         : outcome.and_also(told(
+                               is_theirs ? Reason("Unverified") : Reason("UndeclaredChange"),
+                               "OpenBao has a value of {} that the manifest does not give. Name it "
+                               "with the value that it is to have, or {}.",
+                               fmt::join(changed, ", "),
+                               item.kind == Kind::Write ? "give the item a new revision to reset it"
+                                                        : "undo the change"));
+}
+
+bool has_narrowed(const WriteView& before, const WriteView& after, const Outcome& outcome) {
+  const auto narrows = [&before](const auto& field) {
+    const value& was = kube::at(*before.live, {field.key()});
+    return meaning_of(was) != meaning_of(field.value()) &&
+           !is_wider(field.key(), was, field.value());
+  };
+  const bool was_undone = is_one_of(before.line.outcome.reason, "UndeclaredChange Drifted") &&
+                          outcome.good() && before.line.applied == before.item.digest;
+  return before.live && after.live && (was_undone || std::ranges::any_of(*after.live, narrows));
+}
 
 std::set<std::string> hashes_of_fields(const Item& item) {
   constexpr std::size_t kDigits = 8;
@@ -48,16 +201,14 @@ bool may_overwrite(const Item& item, const Line& line, bool corrects, bool exist
 }
 
 Outcome drifted(std::string_view what) {
-  return {"Drifted",
-          fmt::format("OpenBao {}. Edit the manifest, or set spec.drift to Correct.", what)};
+  return told("Drifted", "OpenBao {}. Edit the manifest, or set spec.drift to Correct.", what);
 }
 
 Outcome value_not_taken(const std::vector<std::string>& fields) {
-  return {"ValueNotTaken",
-          fmt::format("OpenBao accepted the request, and still shows another value of {}. It "
-                      "cannot change that, or spells it "
-                      "otherwise: write what bao read shows.",
-                      fmt::join(fields, ", "))};
+  return told("ValueNotTaken",
+              "OpenBao accepted the request, and still shows another value of {}. It cannot change "
+              "that, or spells it otherwise: write what bao read shows.",
+              fmt::join(fields, ", "));
 }
 
 }  // namespace baokeeper::management

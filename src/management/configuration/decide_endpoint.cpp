@@ -1,6 +1,6 @@
-#include "decide_endpoint.hpp"
-
-#include <fmt/format.h>
+// What one path of OpenBao takes, from the server's own schema. OpenBao answers 204 to a misspelt
+// field, so names are checked here. Pure.
+#include "decide_traits.hpp"
 
 #include <algorithm>
 #include <numeric>
@@ -76,18 +76,15 @@ std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
     }
     const std::string_view meant = nearest_field(fields, name);
     if (!meant.empty()) {
-      return Outcome{
-          "UnknownField",
-          fmt::format("{}: OpenBao has no field {} here. Write {}.", where, name, meant)};
+      return told(
+          "UnknownField", "{}: OpenBao has no field {} here. Write {}.", where, name, meant);
     }
     if (!open) {
-      return Outcome{
-          "UnknownField",
-          fmt::format(
-              "{}: OpenBao has no field {} here, and would ignore it. Remove "
-              "it, or set spec.unknownFields to Ignore. bao path-help lists those that it has.",
-              where,
-              name)};
+      return told("UnknownField",
+                  "{}: OpenBao has no field {} here, and would ignore it. Remove it, or set "
+                  "spec.unknownFields to Ignore. bao path-help lists those that it has.",
+                  where,
+                  name);
     }
   }
   return std::nullopt;
@@ -110,20 +107,9 @@ kube::json::value Endpoint::default_of(std::string_view field) const {
   if (!given.is_null() && kube::number_at(schema, {"default"}) < kLongestSeconds) {
     return given;
   }
-  const std::string_view type = kube::text_at(schema, {"type"});
-  if (type == "array") {
-    return kube::json::array();
-  }
-  if (type == "object") {
-    return kube::Object();
-  }
-  if (type == "boolean") {
-    return false;
-  }
-  if (type == "string") {
-    return "";
-  }
-  return type.empty() ? kube::json::value() : kube::json::value(0);
+  static const kube::json::value kZeros = kube::parse_or_null(
+      R"({"array": [], "object": {}, "boolean": false, "string": "", "integer": 0, "number": 0})");
+  return kube::at(kZeros.get_object(), {kube::text_at(schema, {"type"})});
 }
 
 }  // namespace baokeeper::management

@@ -1,10 +1,9 @@
-#include "decide_enforcement.hpp"
-
+// A login that a manifest protects with MFA must not work without it in the meantime. So a write
+// that opens a new way in waits for the manifest's enforcements. Pure.
 #include "../decide_values.hpp"
+#include "decide_write.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -53,11 +52,9 @@ std::optional<Outcome> why_login_waits(const WriteView& view,
   for (const Item& needed : protections) {
     const Line line = line_of(needed, lines);
     if (!line.outcome.good() || line.applied != needed.digest) {
-      return Outcome{
-          "EnforcementMissing",
-          fmt::format("It is sent once {} is in sync, so that nobody logs in without MFA "
-                      "before that.",
-                      needed.name)};
+      return told("EnforcementMissing",
+                  "It is sent once {} is in sync, so that nobody logs in without MFA before that.",
+                  needed.name);
     }
   }
   return std::nullopt;

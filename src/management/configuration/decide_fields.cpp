@@ -1,14 +1,11 @@
-#include "decide_fields.hpp"
-
+// What the fields of a write say: its own data, the policies that it names, and its passwords,
+// which must neither replace a newer one nor reach a message. Pure.
 #include "../decide_values.hpp"
-#include "decide_spelling.hpp"
-#include "names/decide_names.hpp"
-#include "names/decide_references.hpp"
+#include "decide_write.hpp"
+#include "names/names.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/text.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -23,7 +20,6 @@ bool has_the_account(const WriteView& view) {
     const kube::json::value* shown = shown_value(view, field);
     // A rotation also replaces an access key, so only an empty one says something.
     return view.fields.contains(field) && shown != nullptr &&
-
            (field == "access_key" ? is_zero(*shown) : !means_same(view.fields.at(field), *shown));
   };
   return view.live && !is_other("binddn") && !is_other("username") && !is_other("access_key");
@@ -103,13 +99,12 @@ std::optional<Outcome> withhold_passwords(const WriteView& view, WriteStep& step
       continue;
     }
     if (!is_sent_anyway && (has_it || record.used.contains(hash))) {
-      return Outcome{
-          "PasswordRotated",
-          fmt::format("The request would have to carry {}, which OpenBao {} rotated. Set a new one "
-                      "at its source and put that into the Secret{}.",
-                      field,
-                      rotated ? "has" : "may have",
-                      rotated ? "" : ", or give the item a new revision if it still holds")};
+      return told("PasswordRotated",
+                  "The request would have to carry {}, which OpenBao {} rotated. Set a new one at "
+                  "its source and put that into the Secret{}.",
+                  field,
+                  rotated ? "has" : "may have",
+                  rotated ? "" : ", or give the item a new revision if it still holds");
     }
     step.record.kept.erase(field);
   }
@@ -124,10 +119,10 @@ std::optional<Outcome> why_it_would_erase(const WriteView& view, const kube::Obj
         std::string_view(key).substr(0, key.size() - std::min(key.size(), kIsSet.size()));
     if (key.ends_with(kIsSet) && shown == true && view.endpoint.fields.contains(field) &&
         !body.contains(field)) {
-      return Outcome{"ValueMissing",
-                     fmt::format("OpenBao has a {0}, which this write would erase. Add it to "
-                                 "dataFrom, or write {0}: \"\" in data.",
-                                 field)};
+      return told("ValueMissing",
+                  "OpenBao has a {0}, which this write would erase. Add it to dataFrom, or write "
+                  "{0}: \"\" in data.",
+                  field);
     }
   }
   return std::nullopt;
@@ -138,11 +133,10 @@ std::optional<Outcome> why_part_contradicts(const WriteView& view, std::string_v
     for (const auto& other : view.of_relatives) {
       if (!whole.empty() && without_token_prefix(own.key()) == without_token_prefix(other.key()) &&
           !means_same(own.value(), other.value())) {
-        return Outcome{
-            "ItemDeclaredTwice",
-            fmt::format("data.{}: the write to {} declares another value. Remove one of the two.",
-                        std::string_view(own.key()),
-                        whole)};
+        return told("ItemDeclaredTwice",
+                    "data.{}: the write to {} declares another value. Remove one of the two.",
+                    std::string_view(own.key()),
+                    whole);
       }
     }
   }

@@ -1,17 +1,12 @@
 #include "decide_items.hpp"
 
-#include "../decide_mounts.hpp"
 #include "../decide_values.hpp"
 #include "decide_traits.hpp"
-#include "names/decide_names.hpp"
-#include "names/decide_references.hpp"
+#include "names/names.hpp"
 
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/text.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
@@ -21,13 +16,9 @@ namespace {
 
 constexpr std::array<std::string_view, 3> kKindNames{"Policy", "Mount", "Write"};
 constexpr std::string_view kDelete = "Delete";
+constexpr std::string_view kRetain = "Retain";
 
 std::string_view name_of(Kind kind) { return kKindNames.at(static_cast<std::size_t>(kind)); }
-
-std::string namespace_name(std::string_view given) {
-  std::string name = plain_name(given);
-  return name == "root" ? std::string() : name;
-}
 
 int rank_of(const Item& item) {
   if (item.kind != Kind::Write) {
@@ -56,15 +47,13 @@ Item make_item(Kind kind,
                const kube::Object& element,
                const schema::Text& policy) {
   constexpr std::size_t kDigestDigits = 16;
-  Item item{place_named(kind,
-                        namespace_name(
-                            text_at(configuration, schema::kOpenBaoConfiguration.spec.namespace_)),
-                        name),
-            element};
+  const auto ns = plain_name(text_at(configuration, schema::kOpenBaoConfiguration.spec.namespace_));
+  Item item{place_named(kind, ns == "root" ? "" : ns, name), element};
   item.name = kind == Kind::Write
                   ? name_of_write(item.name, object_at(element, schema::kDeclaredWrite.data))
                   : plain_name(name);
   item.deletes = text_at(element, policy) == kDelete;
+  item.retains = text_at(element, policy) == kRetain;
   erase_at(item.written, policy);
   item.digest = sha256_hex(kube::canonical_text(item.written)).substr(0, kDigestDigits);
   return item;
@@ -74,6 +63,17 @@ void put_text(kube::Object& object, const schema::Text& field, std::string_view 
   if (!text.empty()) {
     put_at(object, field) = text;
   }
+}
+
+void put_list(kube::Object& object, const schema::List& field, const std::set<std::string>& list) {
+  if (!list.empty()) {
+    put_at(object, field) = kube::json::value_from(list);
+  }
+}
+
+std::optional<api::WallTime> time_in(std::string_view text) {
+  const auto time = parse_rfc3339(text);
+  return time ? std::optional<api::WallTime>(*time) : std::nullopt;
 }
 
 }  // namespace
@@ -95,34 +95,19 @@ std::string Place::endpoint() const {
 
 std::vector<Item> read_items(const kube::Object& configuration) {
   const auto& spec = schema::kOpenBaoConfiguration.spec;
-  struct List {
-    Kind kind;
-    const schema::List& elements;
-    const schema::Text& name;
-    const schema::Text& policy;
-  };
-  const std::array<List, 3> lists{{{Kind::Policy,
-                                    spec.policies,
-                                    schema::kDeclaredPolicy.name,
-                                    schema::kDeclaredPolicy.deletionPolicy},
-                                   {Kind::Mount,
-                                    spec.mounts,
-                                    schema::kDeclaredMount.path,
-                                    schema::kDeclaredMount.deletionPolicy},
-                                   {Kind::Write,
-                                    spec.writes,
-                                    schema::kDeclaredWrite.path,
-                                    schema::kDeclaredWrite.deletionPolicy}}};
   std::multimap<int, Item> ranked;  // equal ranks keep their order
-  for (const List& list : lists) {
-    for (const auto& element : array_at(configuration, list.elements)) {
+  const auto add = [&](Kind kind, const schema::List& list, const auto& name, const auto& policy) {
+    for (const auto& element : array_at(configuration, list)) {
       if (const auto* object = element.if_object()) {
-        const Item item =
-            make_item(list.kind, configuration, text_at(*object, list.name), *object, list.policy);
+        const Item item = make_item(kind, configuration, text_at(*object, name), *object, policy);
         ranked.emplace(rank_of(item), item);
       }
     }
-  }
+  };
+  const auto& policy = schema::kDeclaredPolicy;
+  add(Kind::Policy, spec.policies, policy.name, policy.deletionPolicy);
+  add(Kind::Mount, spec.mounts, schema::kDeclaredMount.path, schema::kDeclaredMount.deletionPolicy);
+  add(Kind::Write, spec.writes, schema::kDeclaredWrite.path, schema::kDeclaredWrite.deletionPolicy);
   std::vector<Item> items;
   items.reserve(ranked.size());
   for (auto& [rank, item] : ranked) {
@@ -149,17 +134,13 @@ std::vector<Line> read_lines(const kube::json::array& stored) {
     line.uuid = text_at(object, key.uuid);
     line.made = text_at(object, key.made);
     line.revision = text_at(object, key.revision);
-    const auto reported = words_of(at(object, key.reported));
-    line.reported = {reported.begin(), reported.end()};
+    read_into(line.reported, at(object, key.reported));
+    read_into(line.fields, at(object, key.fields));
+    read_into(line.baseline, at(object, key.baseline));
     line.deletes = text_at(object, key.deletionPolicy) == kDelete;
-    for (const auto& field : array_at(object, key.fields)) {
-      if (field.is_string()) {
-        line.fields.emplace(field.get_string());
-      }
-    }
-    if (const auto time = parse_rfc3339(text_at(object, key.snapshotRequestedAt))) {
-      line.snapshot_requested = *time;
-    }
+    line.retains = text_at(object, key.deletionPolicy) == kRetain;
+    line.left_at = time_in(text_at(object, key.leftAt));
+    line.snapshot_requested = time_in(text_at(object, key.snapshotRequestedAt));
     lines.push_back(std::move(line));
   }
   return lines;
@@ -179,15 +160,15 @@ kube::json::array to_json(const std::vector<Line>& lines) {
     put_text(object, key.uuid, line.uuid);
     put_text(object, key.made, line.made);
     put_text(object, key.revision, line.revision);
-    if (!line.reported.empty()) {
-      put_at(object, key.reported) = kube::json::array(line.reported.begin(), line.reported.end());
-    }
-    put_text(object, key.deletionPolicy, line.deletes ? kDelete : "");
+    put_list(object, key.reported, line.reported);
+    put_list(object, key.fields, line.fields);
+    put_text(object, key.deletionPolicy, line.deletes ? kDelete : line.retains ? kRetain : "");
+    put_text(object, key.leftAt, line.left_at ? format_rfc3339(*line.left_at) : "");
     put_text(object,
              key.snapshotRequestedAt,
              line.snapshot_requested ? format_rfc3339(*line.snapshot_requested) : "");
-    if (!line.fields.empty()) {
-      put_at(object, key.fields) = kube::json::array(line.fields.begin(), line.fields.end());
+    if (!line.baseline.empty()) {
+      put_at(object, key.baseline) = kube::json::value_from(line.baseline);
     }
     all.emplace_back(std::move(object));
   }
@@ -244,40 +225,47 @@ std::optional<Outcome> why_refused(const Place& place, bool deletes) {
   return std::nullopt;
 }
 
+const Line* line_at(const Place& place, const std::vector<Line>& lines) {
+  const auto found = std::ranges::find_if(lines, [&](const Place& line) { return line == place; });
+  return found == lines.end() ? nullptr : &*found;
+}
+
 Line line_of(const Item& item, const std::vector<Line>& before) {
-  auto known = std::ranges::find_if(before, [&item](const Place& line) { return line == item; });
-  if (known == before.end()) {  // an earlier version has called it by the path as it is written
-    known = std::ranges::find_if(before, [&item](const Line& line) {
-      return line.kind == item.kind && line.ns == item.ns && line.applied == item.digest;
-    });
-  }
-  Line line = known == before.end() ? Line() : *known;
+  // An earlier version has called it by the path as it is written.
+  const auto renamed = std::ranges::find_if(before, [&item](const Line& line) {
+    return line.kind == item.kind && line.ns == item.ns && line.applied == item.digest;
+  });
+  const Line* known = line_at(item, before);
+  Line line = known != nullptr ? *known : renamed != before.end() ? *renamed : Line();
   static_cast<Place&>(line) = item;
+  line.left_at.reset();
   line.snapshot_requested.reset();
   return line;
 }
 
 Outcome summary(const std::vector<Line>& lines) {
-  const auto open =
-      std::ranges::count_if(lines, [](const Line& line) { return !line.outcome.good(); });
-  if (open == 0) {
-    const auto unverified = std::ranges::count_if(
-        lines, [](const Line& line) { return line.outcome.reason == "Unverified"; });
-    return {"InSync",
-            unverified == 0
-                ? "OpenBao has every item as declared."
-                : fmt::format("OpenBao has every item as declared, except for what is Unverified. "
-                              "status.items has {} with that state, and says why.",
-                              unverified)};
+  enum Rank { NeedsPerson, Waits, LeftBehind, Unverified, InSync };
+  const auto rank = [](const Line& line) {
+    const Outcome& is = line.outcome;
+    return !is.good()                  ? (is.waits() ? Waits : NeedsPerson)
+           : is.reason == "InSync"     ? InSync
+           : is.reason == "Unverified" ? Unverified
+                                       : LeftBehind;
+  };
+  const auto first = std::ranges::min_element(lines, {}, rank);
+  if (first == lines.end() || rank(*first) == InSync) {
+    return {"InSync", "OpenBao has every item as declared."};
   }
-  const auto first = std::ranges::min_element(lines, {}, [](const Line& line) {
-    return line.outcome.good() ? 2 : static_cast<int>(line.outcome.waits());
-  });
-  return {first->outcome.reason,
-          fmt::format("{}: {}{}",
-                      first->text(),
-                      first->outcome.message,
-                      open > 1 ? fmt::format(" status.items has {} more.", open - 1) : "")};
+  const auto count = std::ranges::count_if(
+      lines, [&](const Line& line) { return rank(line) <= std::max(rank(*first), Waits); });
+  if (rank(*first) == Unverified) {
+    return told("InSync",
+                "OpenBao has every item as declared, except for what is Unverified. status.items "
+                "has {} with that state, and says why.",
+                count);
+  }
+  const std::string more = count > 1 ? fmt::format(" status.items has {} more.", count - 1) : "";
+  return told(first->outcome.reason, "{}: {}{}", first->text(), first->outcome.message, more);
 }
 
 }  // namespace baokeeper::management

@@ -7,9 +7,9 @@
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/kube/object.hpp"
 
+#include <map>
 #include <optional>
 #include <set>
-#include <string>
 #include <vector>
 
 namespace baokeeper::management {
@@ -35,6 +35,12 @@ struct Place {
   auto operator<=>(const Place&) const = default;
 };
 
+/// Whether it is that mount, or a write to it.
+inline bool is_within(const Place& place, const Place& mount) {
+  return place.kind != Kind::Policy &&
+         (place.root() + place.name + "/").starts_with(mount.root() + mount.name + "/");
+}
+
 /// `name`: as status has it, with its label.
 Place place_named(Kind kind, std::string_view ns, std::string_view name);
 
@@ -42,7 +48,19 @@ struct Item : Place {
   kube::Object written;  // the element of spec, without its deletionPolicy
   std::string digest;    // of that
   bool deletes = false;
+  bool retains = false;  // it says Retain, so it is nobody's concern once it has left
 };
+
+struct Alias {
+  std::string mount;
+  std::string name;
+  std::string accessor;
+  kube::json::value metadata;  // null leaves it as it is
+  std::string id;              // where it moves here from another group or entity
+};
+
+/// By the name of a field.
+using Hashes = std::map<std::string, std::string>;
 
 /// One element of status.items. It is all that the operator remembers in Kubernetes, and without
 /// it nothing is deleted.
@@ -54,7 +72,10 @@ struct Line : Place {
   std::set<std::string> reported;  // see hashes_of_fields()
   std::string uuid;
   std::string made;  // see fingerprint_of()
+  Hashes baseline;
   bool deletes = false;
+  bool retains = false;
+  std::optional<api::WallTime> left_at;
   std::optional<api::WallTime> snapshot_requested;
 };
 
@@ -67,9 +88,12 @@ kube::json::array to_json(const std::vector<Line>& lines);
 /// ItemInvalid for what is the operator's own, belongs in another list, or is no plain path.
 std::optional<Outcome> why_refused(const Place& place, bool deletes);
 
+/// Null where there is none.
+const Line* line_at(const Place& place, const std::vector<Line>& lines);
 /// The line of `item` as it was; a new one where there is none.
 Line line_of(const Item& item, const std::vector<Line>& before);
 
+// decide_drift.cpp
 /// Whether a difference from the manifest is written now. `exists`: OpenBao has something there.
 bool may_overwrite(const Item& item, const Line& line, bool corrects, bool exists);
 /// NAME=HASH for each field that the item declares. The line of an item that differs from the start

@@ -1,11 +1,9 @@
-#include "decide_mount.hpp"
-
+// What one declared mount needs. The choices are to enable it, to tune it, or to say how it
+// differs: deleting a mount erases its data, so none is ever replaced. Pure.
 #include "../decide_values.hpp"
+#include "decide_drift.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -173,6 +171,39 @@ std::set<std::string> mount_fields(const Item& item) {
   return fields;
 }
 
+OtherFields other_settings(const Item& item, const Line& line, const Mount& mount) {
+  kube::Object shown = kube::object_at(mount.entry, {"config"});
+  shown["description"] = kube::at(mount.entry, {"description"});
+  shown["plugin_version"] = kube::at(mount.entry, {"plugin_version"});
+  for (const auto& [name, option] : kube::object_at(mount.entry, {"options"})) {
+    shown[fmt::format("{}{}", kOptionPrefix, std::string_view(name))] = option;
+  }
+  shown.erase(fmt::format("{}version", kOptionPrefix));
+  for (const auto& [name, hash] : line.baseline) {
+    shown.emplace(name, nullptr);  // OpenBao leaves out what is empty
+  }
+  const std::set<std::string> named = mount_fields(item);
+  OtherFields others;
+  for (const auto& [key, is] : shown) {
+    if (const std::string name(key); name != "*" && !named.contains(name)) {
+      const bool is_reset = !reset_of(name).is_null() && shows_setting(mount, name, reset_of(name));
+      others.emplace(name, OtherField(name, is_reset ? kube::json::value() : is, ""))
+          .first->second.has_left = line.fields.contains(name);
+    }
+  }
+  return others;
+}
+
+kube::Object reset_of_mount(const Mount& mount) {
+  kube::Object tune;
+  for (const auto& [name, other] : other_settings({}, {}, mount)) {
+    if (!other.is_usual && is_one_of(name, "default_lease_ttl max_lease_ttl token_type")) {
+      tune[name] = reset_of(name);
+    }
+  }
+  return tune;
+}
+
 MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts, bool corrects) {
   if (const kube::json::value version = kube::at(options_as_texts(item), {"version"});
       !version.is_null() && version != kube::at(options_of(item), {"version"})) {
@@ -219,8 +250,8 @@ MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts,
   if (step.differing.empty()) {
     return only_report(in_sync());
   }
-  if (!edited && line.outcome == value_not_taken(step.differing)) {
-    return only_report(line.outcome);
+  if (!edited && line.outcome.message.starts_with(value_not_taken(step.differing).message)) {
+    return only_report(value_not_taken(step.differing));
   }
   if (const auto fields = edited_since_reported(item, line); !writes) {
     MountStep partial{.action = MountStep::Action::Tune, .is_partial = true};

@@ -1,14 +1,12 @@
-#include "decide_policy.hpp"
-
+// What one declared policy needs. A write resets every setting that it leaves out, so it sends back
+// those that the manifest does not name. Pure.
 #include "../decide_values.hpp"
+#include "decide_drift.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/text.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -37,10 +35,10 @@ bool is_same_setting(const kube::json::value& wanted, const kube::json::value& s
 std::optional<Outcome> why_settings_are_invalid(const Item& item) {
   for (const auto& setting : object_at(item.written, schema::kDeclaredPolicy.config)) {
     if (std::ranges::count(kPolicySettings, std::string_view(setting.key())) == 0) {
-      return Outcome{"UnknownField",
-                     fmt::format("config: a manifest cannot set {}. Write one of {}.",
-                                 std::string_view(setting.key()),
-                                 fmt::join(kPolicySettings, ", "))};
+      return told("UnknownField",
+                  "config: a manifest cannot set {}. Write one of {}.",
+                  std::string_view(setting.key()),
+                  fmt::join(kPolicySettings, ", "));
     }
   }
   return std::nullopt;
@@ -78,6 +76,23 @@ PolicyStep decide_policy(const Item& item,
     step.body["cas"] = kube::number_at(shown, {"version"}, -1);
   }
   return step;
+}
+
+Line whole_policy() {
+  Line line;
+  line.fields = {kPolicySettings.begin(), kPolicySettings.end()};
+  return line;
+}
+
+OtherFields other_settings(const Item& item, const Line& line, const kube::Object& shown) {
+  OtherFields others;
+  for (const std::string_view name : kPolicySettings) {
+    if (!object_at(item.written, schema::kDeclaredPolicy.config).contains(name)) {
+      others.emplace(name, OtherField(name, kube::at(shown, {name}), false))
+          .first->second.has_left = line.fields.contains(std::string(name));
+    }
+  }
+  return others;
 }
 
 }  // namespace baokeeper::management

@@ -1,91 +1,99 @@
 // The record of a write, as OpenBao stores it, and what it says about the manifest.
 #include "../decide_values.hpp"
-#include "decide_body.hpp"
-#include "decide_fields.hpp"
-#include "names/decide_aliases.hpp"
+#include "decide_write.hpp"
+#include "names/names.hpp"
 
-#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/hash.hpp"
 
-#include <fmt/format.h>
-
-#include <algorithm>
+#include <boost/describe/class.hpp>
 
 namespace baokeeper::management {
+
+// These names are those of the stored form.
+BOOST_DESCRIBE_STRUCT(Record,
+                      (),
+                      (exists,
+                       uuid,
+                       owner,
+                       revision,
+                       sent,
+                       shown,
+                       baseline,
+                       used,
+                       rotated,
+                       seen,
+                       kept,
+                       generated,
+                       delivered,
+                       made,
+                       replaced,
+                       earlier,
+                       ended_keys,
+                       ended,
+                       narrowed,
+                       items,
+                       signer,
+                       found,
+                       pending,
+                       never_shown))
+
 namespace {
 
-std::map<std::string, std::string> hashes_in(const kube::Object& stored, std::string_view name) {
-  std::map<std::string, std::string> hashes;
-  for (const auto& field : kube::object_at(stored, {name})) {
-    hashes.emplace(field.key(), kube::text_at(stored, {name, field.key()}));
-  }
-  return hashes;
+constexpr std::size_t kHashDigits = 32;
+
+/// It goes on top of the plain hash, so the record of an earlier release can get it without its
+/// values. That hash has a fixed length, so the key needs no more than to come first.
+std::string keyed(const std::string& key, const std::string& hash) {
+  return key.empty() ? hash : sha256_hex(key + hash).substr(0, kHashDigits);
 }
 
-std::set<std::string> set_in(const kube::Object& stored, std::string_view name) {
-  const auto words = words_of(kube::at(stored, {name}));
-  return {words.begin(), words.end()};
+std::set<std::string> keyed(const std::string& key, const std::set<std::string>& hashes) {
+  std::set<std::string> all;
+  for (const std::string& hash : hashes) {
+    all.insert(keyed(key, hash));
+  }
+  return all;
 }
 
 }  // namespace
 
-Record Record::from_json(const kube::Object& stored) {
-  return {.exists = kube::flag_at(stored, {"exists"}),
-          .uuid = std::string(kube::text_at(stored, {"uuid"})),
-          .owner = std::string(kube::text_at(stored, {"owner"})),
-          .revision = std::string(kube::text_at(stored, {"revision"})),
-          .sent = hashes_in(stored, "sent"),
-          .shown = hashes_in(stored, "shown"),
-          .used = set_in(stored, "used"),
-          .rotated = set_in(stored, "rotated"),
-          .seen = set_in(stored, "seen"),
-          .kept = set_in(stored, "kept"),
-          .left_behind = set_in(stored, "left_behind"),
-          .stuck = hashes_in(stored, "stuck"),
-          .generated = hashes_in(stored, "generated"),
-          .delivered = hashes_in(stored, "delivered"),
-          .made = std::string(kube::text_at(stored, {"made"})),
-          .replaced = std::string(kube::text_at(stored, {"replaced"})),
-          .earlier = set_in(stored, "earlier"),
-          .ended_keys = set_in(stored, "ended_keys"),
-          .signer = std::string(kube::text_at(stored, {"signer"})),
-          .found = kube::flag_at(stored, {"found"}),
-          .pending = kube::flag_at(stored, {"pending"}),
-          .never_shown = kube::flag_at(stored, {"never_shown"})};
+Record Record::from_json(const kube::Object& stored, const std::string& key) {
+  const bool is_keyed = !key.empty() && kube::text_at(stored, {"key_id"}) == sha256_hex(key);
+  const kube::Object& members = is_keyed ? kube::object_at(stored, {"record"}) : stored;
+  Record record{.key = is_keyed ? key : ""};
+  boost::mp11::mp_for_each<boost::describe::describe_members<Record, boost::describe::mod_public>>(
+      [&](auto member) { read_into(record.*member.pointer, kube::at(members, {member.name})); });
+  return record;
 }
 
-kube::Object Record::to_json() const {
-  return {{"exists", exists},
-          {"uuid", uuid},
-          {"owner", owner},
-          {"revision", revision},
-          {"sent", kube::json::value_from(sent)},
-          {"shown", kube::json::value_from(shown)},
-          {"used", kube::json::array(used.begin(), used.end())},
-          {"rotated", kube::json::array(rotated.begin(), rotated.end())},
-          {"seen", kube::json::array(seen.begin(), seen.end())},
-          {"kept", kube::json::array(kept.begin(), kept.end())},
-          {"left_behind", kube::json::array(left_behind.begin(), left_behind.end())},
-          {"stuck", kube::json::value_from(stuck)},
-          {"generated", kube::json::value_from(generated)},
-          {"delivered", kube::json::value_from(delivered)},
-          {"made", made},
-          {"replaced", replaced},
-          {"earlier", kube::json::array(earlier.begin(), earlier.end())},
-          {"ended_keys", kube::json::array(ended_keys.begin(), ended_keys.end())},
-          {"signer", signer},
-          {"found", found},
-          {"pending", pending},
-          {"never_shown", never_shown}};
+kube::Object Record::to_json(const std::string& with_key) const {
+  Record copy = *this;
+  const std::string lacking = key.empty() ? with_key : "";
+  for (Hashes* hashes : {&copy.sent, &copy.shown, &copy.generated, &copy.delivered}) {
+    for (auto& [field, hash] : *hashes) {
+      hash = keyed(lacking, hash);
+    }
+  }
+  copy.used = keyed(lacking, used);
+  copy.rotated = keyed(lacking, rotated);
+  // One level down, an earlier release finds no record. It would take these hashes for edits.
+  return {{"key_id", sha256_hex(key + lacking)}, {"record", kube::json::value_from(copy)}};
+}
+
+std::string Record::hash_of(const Place& item,
+                            std::string_view field,
+                            const kube::json::value& value) const {
+  const std::string text =
+      fmt::format("{}\n{}\n{}", item.key(), field, kube::canonical_text(value));
+  return keyed(key, sha256_hex(text).substr(0, kHashDigits));
 }
 
 Record Record::passwords_only() const {
-  return {.revision = revision, .used = used, .rotated = rotated};
+  return {.revision = revision, .used = used, .rotated = rotated, .ended = ended, .key = key};
 }
 
-bool has_hash(const std::map<std::string, std::string>& hashes,
-              const std::string& field,
-              const std::string& hash) {
+bool has_hash(const Hashes& hashes, const std::string& field, const std::string& hash) {
   const auto found = hashes.find(field);
   return found != hashes.end() && found->second == hash;
 }
@@ -95,7 +103,7 @@ std::string_view WriteView::revision() const {
 }
 
 bool WriteView::is_revised() const {
-  // An item that agreed from the start has no record.
+  // An earlier release kept no record of an item that agreed from the start.
   return record.exists ? record.revision != revision()
                        : !line.applied.empty() && !is_unchanged_since_applied();
 }
@@ -119,19 +127,15 @@ Record record_of_manifest(const WriteView& view) {
   std::erase_if(record.sent, [&view](const auto& one) {
     const bool is_password_it_has =
         is_password(one.first) && view.traits.passwords != Passwords::Replaced;
-    return !is_password_it_has && !view.generated.contains(one.first) &&
-           (one.first != kAliasesField || !view.owns_record() ||
-            !view.item.name.starts_with("identity/"));
+    return !is_password_it_has && !view.generated.contains(one.first);
   });
+  if (declared_aliases(view.item)) {
+    record.sent.emplace(kAliasesField, "declared");
+  }
   if (const auto& signing = at(view.item.written, schema::kDeclaredWrite.signedBy);
       signing.is_object()) {
     record.sent["signedBy"] = view.hash_of("signedBy", signing);
   }
-  if (view.is_revised()) {
-    record.left_behind.clear();
-  }
-  std::ranges::copy(fields_left_behind(view),
-                    std::inserter(record.left_behind, record.left_behind.end()));
   std::erase_if(record.generated,
                 [&view](const auto& one) { return !view.generated.contains(one.first); });
   for (const auto& [key, wanted] : view.fields) {
@@ -148,18 +152,6 @@ Record record_of_manifest(const WriteView& view) {
     }
   }
   return record;
-}
-
-std::string hash_of_field(std::string_view endpoint,
-                          std::string_view field,
-                          const kube::json::value& value) {
-  constexpr std::size_t kHashDigits = 32;
-  return sha256_hex(fmt::format("{}\n{}\n{}", endpoint, field, kube::canonical_text(value)))
-      .substr(0, kHashDigits);
-}
-
-std::string record_path(std::string_view endpoint) {
-  return fmt::format("{}/{}", api::kRecordsMount, sha256_hex(endpoint));
 }
 
 }  // namespace baokeeper::management

@@ -1,10 +1,10 @@
-#include "decide_removal.hpp"
+// When an item with data that has left its manifest may be deleted: after a snapshot that began
+// later than that, and is still new. Pure.
+#include "decide_write.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -27,9 +27,8 @@ SnapshotStep impossible(std::string_view what, std::string_view why) {
 
 bool is_as_sent(const Place& place, const kube::Object& secret, const Record& record) {
   return record.generated.empty() && std::ranges::all_of(secret, [&](const auto& field) {
-           const auto sent = record.sent.find(std::string(field.key()));
-           return sent != record.sent.end() &&
-                  sent->second == hash_of_field(place.key(), field.key(), field.value());
+           return has_hash(
+               record.sent, field.key(), record.hash_of(place, field.key(), field.value()));
          });
 }
 

@@ -1,13 +1,11 @@
-#include "decide_spelling.hpp"
-
+// How OpenBao shows a field that it was sent: under which name, and in which form. The live story
+// "fields" checks it for every field of the built-in engines. Pure.
 #include "../decide_values.hpp"
-#include "names/decide_names.hpp"
+#include "decide_write.hpp"
+#include "names/names.hpp"
 
 #include "baokeeper/base/base64.hpp"
 #include "baokeeper/base/text.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -28,7 +26,6 @@ constexpr auto kOlderNames = std::to_array<NamePair>({
 constexpr auto kShownNames = std::to_array<NamePair>({
     {"root_rotation_statements", "root_credentials_rotate_statements"},
     {"enable", "enabled"},
-
     {"method_name", "name"},
     {"push_info", "pushinfo"},
 });
@@ -54,15 +51,8 @@ constexpr std::string_view kProviderPath = "identity/oidc/provider/";
 
 bool is_omitted_when_empty(std::string_view field) {
   return is_one_of(field,
-                   {"audience",
-                    "base_url",
-                    "bound_cidrs",
-                    "credential_config",
-                    "length",
-                    "password_policy",
-                    "poll_interval",
-                    "token_bound_cidrs",
-                    "token_num_uses"});
+                   "audience base_url bound_cidrs credential_config length password_policy "
+                   "poll_interval token_bound_cidrs token_num_uses");
 }
 
 /// OpenBao keeps these in lower case, or in a case of its own.
@@ -70,15 +60,8 @@ bool ignores_case_of(const WriteView& view, std::string_view field) {
   return field.ends_with("policies") || field.ends_with("policies_glob") ||
          kube::text_at(view.endpoint.fields, {field, "format"}) == "lowercase" ||
          is_one_of(field,
-                   {"allowed_entity_aliases",
-                    "allowed_kubernetes_namespaces",
-                    "default_role",
-                    "groups",
-                    "host",
-                    "kubernetes_role_type",
-                    "revocation_signature_algorithm",
-                    "url",
-                    "userattr"});
+                   "allowed_entity_aliases allowed_kubernetes_namespaces default_role groups host "
+                   "kubernetes_role_type revocation_signature_algorithm url userattr");
 }
 
 value words_in_one_case(const value& given) {
@@ -130,19 +113,9 @@ value without_read_only(const value& usage) {
 bool is_plain_text(const WriteView& view, std::string_view field) {
   const kube::Object& schema = kube::object_at(view.endpoint.fields, {field});
   return kube::text_at(schema, {"type"}) == "string" && !schema.contains("format") &&
-         !is_one_of(field.substr(field.rfind('_') + 1),
-                    {"after",
-                     "buffer",
-                     "duration",
-                     "expiry",
-                     "interval",
-                     "lease",
-                     "lifetime",
-                     "max",
-                     "period",
-                     "time",
-                     "timeout",
-                     "ttl"});
+         !is_one_of(
+             field.substr(field.rfind('_') + 1),
+             "after buffer duration expiry interval lease lifetime max period time timeout ttl");
 }
 
 bool is_number(const value& text) {
@@ -199,16 +172,9 @@ value added_headers(const value& list) {
   kube::json::array names;
   for (const std::string& name : words_of(list)) {
     if (!is_one_of(lower(name),
-                   {"authorization",
-                    "content-type",
-                    "x-requested-with",
-                    "x-vault-aws-iam-server-id",
-                    "x-vault-mfa",
-                    "x-vault-no-request-forwarding",
-                    "x-vault-policy-override",
-                    "x-vault-token",
-                    "x-vault-wrap-format",
-                    "x-vault-wrap-ttl"})) {
+                   "authorization content-type x-requested-with x-vault-aws-iam-server-id "
+                   "x-vault-mfa x-vault-no-request-forwarding x-vault-policy-override "
+                   "x-vault-token x-vault-wrap-format x-vault-wrap-ttl")) {
       names.emplace_back(name);
     }
   }
@@ -308,7 +274,7 @@ bool agrees(const WriteView& view,
     return means_same(words_in_one_case(added_headers(wanted)),
                       words_in_one_case(added_headers(shown)));
   }
-  if (is_one_of(field, {"policy", "template"}) && is_base64_of(wanted, shown)) {
+  if (is_one_of(field, "policy template") && is_base64_of(wanted, shown)) {
     return true;
   }
   if (field == "usage") {
@@ -337,17 +303,14 @@ void use_names_of_request(WriteView& view) {
 }
 
 bool is_request_only(std::string_view field) {
-  return is_one_of(
-      field,
-      {"cas", "metadata_cas", "skip_import_rotation", "skip_jwks_validation", "verify_connection"});
+  return is_one_of(field,
+                   "cas metadata_cas skip_import_rotation skip_jwks_validation verify_connection");
 }
 
 bool may_be_secret(std::string_view field) {
   return is_password(field) || field.ends_with("secret") || field.ends_with("_jwt") ||
          field.ends_with("_key") || field.ends_with("_token") || field.starts_with("pem_") ||
-         is_one_of(
-             field,
-             {"key", "token", "secret_id", "keytab", "client_tls_cert", "settings_file_base64"});
+         is_one_of(field, "key token secret_id keytab client_tls_cert settings_file_base64");
 }
 
 bool is_only_for_creation(std::string_view field) { return field == "local_secret_ids"; }
@@ -355,10 +318,6 @@ bool is_only_for_creation(std::string_view field) { return field == "local_secre
 std::string_view leading_field(std::string_view field) {
   const auto* found = std::ranges::find(kFollowers, field, &NamePair::first);
   return found == kFollowers.end() ? std::string_view() : found->second;
-}
-
-bool has_hidden_value(const WriteView& view, std::string_view field) {
-  return view.live && kube::flag_at(*view.live, {fmt::format("{}_set", field)});
 }
 
 }  // namespace baokeeper::management

@@ -1,7 +1,5 @@
 #include "decide_traits.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <array>
 
@@ -18,17 +16,6 @@ bool fits_pattern(std::string_view pattern, std::string_view path) {
     path.remove_prefix(pattern.front() == '+' ? std::min(path.find('/'), path.size()) : 1);
   }
   return pattern.empty() == path.empty();
-}
-
-bool fits_any(std::string_view patterns, std::string_view path) {
-  for (std::size_t at = 0; at < patterns.size();) {
-    const std::size_t end = std::min(patterns.find(' ', at), patterns.size());
-    if (fits_pattern(patterns.substr(at, end - at), path)) {
-      return true;
-    }
-    at = end + 1;
-  }
-  return false;
 }
 
 /// Paths of some types of mount, as is_at() takes them, and what holds there.
@@ -101,6 +88,11 @@ constexpr auto kUnnamed = std::to_array<EngineRow<Unnamed>>({
      Unnamed::AllReset},
 });
 
+constexpr auto kMoving = std::to_array<EngineRow<std::string_view>>({
+    {"pki ssh", "config/issuers config/keys", "default"},  // it follows a new CA
+    {"identity", "group/*", "member_entity_ids"},          // of an external group, at each login
+});
+
 /// For engines that are plugins, too. A role or a key may have any name.
 bool sounds_like_generating(std::string_view rest) {
   const std::string whole = fmt::format("/{}/", rest);
@@ -113,13 +105,10 @@ bool sounds_like_generating(std::string_view rest) {
 
 /// Nothing says what the paths of another secrets engine hold, so each of them may hold a key.
 bool is_known_engine(const Mount& mount) {
-  const std::string_view type = mount.type();
-  const bool has_keys = is_one_of(type, {"transit", "totp", "ssh", "pki"});
-  const bool is_core = is_one_of(type, {"system", "ns_system", "identity", "ns_identity"});
-  const bool makes_logins =
-      is_one_of(type, {"database", "ldap", "openldap", "kubernetes", "rabbitmq"}) ||
-      is_one_of(type, {"aws", "azure", "gcp", "consul", "nomad"});
-  return has_keys || is_core || makes_logins || mount.path.starts_with("auth/");
+  return mount.path.starts_with("auth/") ||
+         is_one_of(mount.type(),
+                   "transit totp ssh pki system ns_system identity ns_identity database ldap "
+                   "openldap kubernetes rabbitmq aws azure gcp consul nomad");
 }
 
 std::string rotated_settings(const Mount& mount, std::string_view path) {
@@ -136,14 +125,13 @@ constexpr auto kCorrections = std::to_array<EngineRow<std::string_view>>({
     {"database",
      "config/+",
      R"({"connection_url": {}, "username": {}, "password": {}, "password_authentication": {"default": ""},
-        
          "max_open_connections": {"default": 0}, "max_idle_connections": {"default": 0},
          "max_connection_lifetime": {"default": 0}, "username_template": {"default": ""},
          "disable_escaping": {"default": false}})"},
     {"database ldap openldap", "static-role/* static-roles/*", R"({"dn": {}, "username": {}})"},
     {"identity", "oidc/client/+", R"({"key": {}, "client_type": {}})"},
     {"identity", "mfa/method/*", R"({"username_format": {"default": ""}})"},
-    {"identity", "*", R"({"type": {}})"},
+    {"identity system", "group* quotas/*", R"({"type": {}})"},
     {"token", "*", "{}"},
     {"jwt oidc", "config", R"({"namespace_in_state": {"default": true}})"},
     {"jwt oidc",
@@ -162,8 +150,15 @@ constexpr auto kCorrections = std::to_array<EngineRow<std::string_view>>({
 
 }  // namespace
 
-bool is_one_of(std::string_view text, std::initializer_list<std::string_view> choices) {
-  return std::ranges::find(choices, text) != choices.end();
+bool is_one_of(std::string_view text, std::string_view patterns) {
+  for (std::size_t at = 0; at < patterns.size();) {
+    const std::size_t end = std::min(patterns.find(' ', at), patterns.size());
+    if (fits_pattern(patterns.substr(at, end - at), text)) {
+      return true;
+    }
+    at = end + 1;
+  }
+  return false;
 }
 
 bool is_at(const Mount& mount,
@@ -172,7 +167,7 @@ bool is_at(const Mount& mount,
            std::string_view patterns) {
   std::string_view type = mount.type();
   type.remove_prefix(type.starts_with("ns_") ? 3 : 0);  // the built-in mounts of a namespace
-  return fits_any(types, type) && fits_any(patterns, path.substr(mount.path.size() + 1));
+  return is_one_of(type, types) && is_one_of(path.substr(mount.path.size() + 1), patterns);
 }
 
 PathTraits traits_of(const Mount& mount, std::string_view path) {
@@ -185,11 +180,8 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
   if (mount.kv_version() != 0) {
     traits.kv_version =
         mount.kv_version() == 1 || rest.starts_with("data/") ? mount.kv_version() : 0;
-    if (traits.kv_version == 2) {
-      traits.metadata_at = fmt::format("{}/metadata{}", mount.path, rest.substr(rest.find('/')));
-    }
-    // A deletion below data/ can be undone. One below metadata/ destroys every version.
-    traits.holds_data = mount.kv_version() == 1 || rest.starts_with("metadata/");
+    traits.secret = traits.kv_version == 2 ? rest.substr(rest.find('/')) : "";
+    traits.holds_data = traits.kv_version != 0 || rest.starts_with("metadata/");
     return traits;
   }
   traits.rotates = rotates_password(path) ? rotated_settings(mount, path) : "";
@@ -200,6 +192,9 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
     traits.only_in_answer = "client_token";
   }
   traits.imports_ca = at("pki", "config/ca issuers/import/+ intermediate/set-signed");
+  traits.moves_by_itself = fact_of(kMoving, mount, path);
+  // An entity has its MFA keys, and shows none.
+  traits.data_listed_at = at("identity", "entity/name/*") ? "identity/mfa/method/totp" : "";
   traits.unnamed = fact_of(kUnnamed, mount, path);
   traits.takes_key = at("ssh", "config/ca issuers/import issuers/import/+") || at("totp", "keys/+");
   traits.once = !traits.rotates.empty() || traits.takes_key || sounds_like_generating(rest) ||
@@ -234,7 +229,8 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
       traits.passwords == Passwords::Rotated || traits.passwords == Passwords::RotatedAndReplaced ||
       (!is_auth && at("*", "static-role/* static-roles/* static-account/* library/+"));
   traits.holds_data = !is_known_engine(mount) || has_password || at("transit totp", "keys/+") ||
-                      at("ssh", "config/ca issuer/+") || at("pki", "issuer/+ key/+");
+                      !traits.data_listed_at.empty() || at("ssh", "config/ca issuer/+") ||
+                      at("pki", "issuer/+ key/+");
   return traits;
 }
 
@@ -287,14 +283,8 @@ bool is_unsupported(const Error& error) {
 }
 
 bool is_password(std::string_view field) {
-  return is_one_of(field,
-                   {"password",
-                    "password_hash",
-                    "bindpass",
-                    "private_key",
-                    "secret_key",
-                    "client_secret",
-                    "credentials"});
+  return is_one_of(
+      field, "password password_hash bindpass private_key secret_key client_secret credentials");
 }
 
 }  // namespace baokeeper::management

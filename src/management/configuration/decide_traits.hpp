@@ -2,11 +2,13 @@
 // "engines" and "fields" check it with real servers. Pure.
 #pragma once
 
-#include "../decide_mounts.hpp"
+#include "../decide_values.hpp"
+#include "../outcome.hpp"
 
 #include "baokeeper/base/result.hpp"
 
-#include <string>
+#include <optional>
+#include <set>
 
 namespace baokeeper::management {
 
@@ -28,29 +30,33 @@ enum class Makes { Other, RootCa, IntermediateCa, SecretId, CustomSecretId, Toke
 struct PathTraits {
   int kv_version = 0;  // of a secret in a KV mount; 0 for everything else
   bool takes_plugin_fields = false;
-  bool once = false;        // each request makes something new
-  bool takes_key = false;   // ... unless it brings a key along
-  bool imports_ca = false;  // its certificate can be found among the mount's issuers
-  bool makes_key = false;   // the first write makes one, and later ones only change its settings
-  bool holds_data = false;  // its deletion destroys what no manifest can write again
+  bool once = false;           // each request makes something new
+  bool takes_key = false;      // ... unless it brings a key along
+  bool imports_ca = false;     // its certificate can be found among the mount's issuers
+  bool makes_key = false;      // the first write makes one, and later ones only change its settings
+  bool holds_data = false;     // its deletion destroys what no manifest can write again
+  std::string data_listed_at;  // ... or may, as long as this list has an entry
+  /// The field that OpenBao changes by itself, so that only a manifest which names it watches it.
+  std::string_view moves_by_itself;
   Passwords passwords = Passwords::Replaced;
   Unnamed unnamed = Unnamed::Kept;
   Makes makes = Makes::Other;
   /// The field of the answer that nothing shows again; "*" where any may be meant.
   std::string_view only_in_answer;
-  std::string changed_at;   // where it is written once it exists, if that is another path
-  std::string shown_at;     // where its effect can be read, if that is another path
-  std::string metadata_at;  // of a secret in KV version 2
-  std::string role_id_at;   // of an AppRole role, and of its secret IDs
-  std::string rotates;      // the settings whose password it rotates
+  std::string changed_at;  // where it is written once it exists, if that is another path
+  std::string shown_at;    // where its effect can be read, if that is another path
+  std::string secret;      // "/NAME" of a secret in KV version 2
+  std::string role_id_at;  // of an AppRole role, and of its secret IDs
+  std::string rotates;     // the settings whose password it rotates
   /// Schemas that replace the server's. A field with an empty one is never reset.
   kube::Object corrected_fields;
 };
 
-bool is_one_of(std::string_view text, std::initializer_list<std::string_view> choices);
+/// Whether `text` fits one of `patterns`, which have blanks between them. As in a policy, + stands
+/// for one segment and * for any rest.
+bool is_one_of(std::string_view text, std::string_view patterns);
 
-/// Whether `mount` has one of `types`, and the rest of `path` fits one of `patterns`. Both have
-/// blanks between them. As in a policy, + stands for one segment and * for any rest.
+/// Whether `mount` has one of `types`, and the rest of `path` fits one of `patterns`.
 bool is_at(const Mount& mount,
            std::string_view path,
            std::string_view types,
@@ -78,5 +84,25 @@ bool means_no_value(const Error& error, const PathTraits& traits);
 bool is_unsupported(const Error& error);
 
 bool is_password(std::string_view field);
+
+// decide_endpoint.cpp
+struct Endpoint {
+  bool readable = false;
+  bool writable = false;
+  bool open = false;                 // it takes fields that its schema lacks
+  std::set<std::string> parameters;  // the parts of its path
+  kube::Object fields;               // the schema of each, by name
+
+  /// `document`: the answer of bao::Client::schema_at().
+  explicit Endpoint(const kube::Object& document, const PathTraits& traits = {});
+  Endpoint() = default;
+
+  /// UnknownField for the first name that it does not take. `where`: the field of the manifest.
+  std::optional<Outcome> why_unknown(const kube::Object& given, std::string_view where) const;
+  /// The fields that would have no effect. An open endpoint may use any.
+  std::set<std::string> ignored_among(const kube::Object& given) const;
+  /// What resets a field that has left the manifest; null where the schema lacks it.
+  kube::json::value default_of(std::string_view field) const;
+};
 
 }  // namespace baokeeper::management

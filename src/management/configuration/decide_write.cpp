@@ -1,12 +1,6 @@
 #include "decide_write.hpp"
 
 #include "../decide_values.hpp"
-#include "decide_body.hpp"
-#include "decide_fields.hpp"
-#include "decide_spelling.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -74,7 +68,7 @@ void compare_field(const WriteView& view,
     found.secret_edited |= is_secret && record.exists;
   } else if (!has_hash(record.shown, field, view.hash_of(field, *shown))) {
     found.drifted.insert(field);
-  } else if (is_secret) {
+  } else if (is_secret || kube::json::serialize(*shown).find(":xxxxx@") != std::string::npos) {
     found.hidden.push_back(field);  // it is shown masked
   } else {
     found.not_taken.push_back(with_shown(view, field, *shown));
@@ -91,11 +85,10 @@ Differences compare_write(const WriteView& view) {
       found.removed.insert(field);
     }
   }
-  // The record follows an edit that needs no request, or the next edit would be measured against
-  // it.
+  // The record also follows what needs no request. It tells which fields have left the manifest
+  // after a restore or without status. A secret that was only found is nobody's.
   found.unrecorded |=
-      view.record.exists && !view.line.applied.empty() && view.line.applied != view.item.digest;
-  found.unrecorded |= !fields_left_behind(view).empty();
+      view.line.applied != view.item.digest && (view.record.exists || view.traits.kv_version == 0);
   return found;
 }
 
@@ -104,38 +97,18 @@ Outcome outcome_at_rest(const WriteView& view, const Differences& found) {
   if (!found.not_taken.empty()) {
     return value_not_taken(found.not_taken);
   }
-  for (const auto& [field, hash] : view.record.stuck) {
-    if (const value* shown = shown_value(view, field); shown != nullptr &&
-                                                       view.hash_of(field, *shown) == hash &&
-                                                       !names_field(view, view.fields, field)) {
-      return {"ValueNotTaken",
-              fmt::format("OpenBao still has {}, which has left the manifest and could not be "
-                          "reset. Declare it again, or give the item a new revision to accept it.",
-                          with_shown(view, field, *shown))};
-    }
-  }
   if (!view.live) {
     return {"Unverified", "OpenBao accepted the request, and shows nothing at this path."};
-  }
-  for (const std::string& field : view.record.left_behind) {
-    if (const value* shown = shown_value(view, field);
-        (shown != nullptr ? !is_zero(*shown) : has_hidden_value(view, field)) &&
-        !view.fields.contains(field)) {
-      return {
-          "Unverified",
-          fmt::format("OpenBao keeps {}, which has left the manifest and has no default.", field)};
-    }
   }
   if (found.hidden.empty()) {
     return in_sync();
   }
   const bool was_kept = std::ranges::any_of(
       found.hidden, [&view](const std::string& field) { return view.record.kept.contains(field); });
-  return {"Unverified",
-          fmt::format(
+  return told("Unverified",
               "OpenBao does not show {}.{}",
               fmt::join(found.hidden, ", "),
-              was_kept ? " It keeps the password that it had before the manifest named one." : "")};
+              was_kept ? " It keeps the password that it had before the manifest named one." : "");
 }
 
 /// Under Report, for an item that has differed from the start.
@@ -198,10 +171,9 @@ WriteStep decide_write(const WriteView& view) {
   const bool missing = can_be_read ? !view.live : !record.exists;
   if (!missing && !view.is_revised() && found.edited.empty() && found.removed.empty() &&
       found.drifted.empty()) {
-    // What only agrees needs no record, so that taking a cluster's settings over writes nothing.
     const bool records = found.unrecorded || record.pending || record.revision != view.revision();
     WriteView recorded = view;
-    recorded.record = records ? record_of_manifest(view) : record;
+    recorded.record = records ? record_after(view, {.record = record_of_manifest(view)}) : record;
     return {.outcome = outcome_at_rest(recorded, found), .record = recorded.record};
   }
   const bool was_sent = record.exists && view.owns_record();
@@ -225,31 +197,21 @@ WriteStep decide_write(const WriteView& view) {
   return refused ? WriteStep{.outcome = std::move(*refused), .record = record} : step;
 }
 
-Record record_after(const WriteView& view, const WriteStep& step, const kube::Object& before) {
+Record record_after(const WriteView& view, const WriteStep& step) {
   Record record = step.record;
   record.never_shown = !view.live;
   record.shown.clear();
   record.seen.clear();
-  if (view.record.revision != record.revision) {
-    record.stuck.clear();
-  }
   WriteView now = view;
   now.record.seen = step.left;
   for (const auto& [key, wanted] : view.fields) {
     const std::string field(key);
-    record.stuck.erase(field);
     const value* shown = shown_value(now, field);
     if (shown != nullptr && view.traits.kv_version == 0) {
       record.seen.insert(field);
     }
     if (shown != nullptr && !step.left.contains(field) && !agrees(view, field, wanted, *shown)) {
       record.shown[field] = view.hash_of(field, *shown);
-    }
-  }
-  for (const std::string& field : step.resets) {
-    if (const value* shown = shown_value(now, field);
-        shown != nullptr && reset_has_failed(view, field, before)) {
-      record.stuck[field] = view.hash_of(field, *shown);
     }
   }
   return record;

@@ -1,4 +1,6 @@
-#include "finalizer.hpp"
+// The finalizer of an OpenBaoConfiguration whose items ask for deletion. It never waits for a
+// cluster or a namespace that is going. Reactor thread only.
+#include "configurations.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -7,9 +9,6 @@ namespace baokeeper::management {
 namespace {
 
 constexpr std::string_view kFinalizer = "openbao.org/configuration-finalizer";
-/// `kubectl delete -f` and the deletion of a namespace take the cluster a moment later. Its data
-/// must then stay as it was.
-constexpr std::chrono::seconds kDeletionGrace{10};
 
 /// Read past the watches: the namespace is not watched, and the cluster's deletion may be new.
 async::Task<Result<bool>> is_cluster_going(Pass& pass) {
@@ -28,7 +27,7 @@ async::Task<Result<bool>> is_cluster_going(Pass& pass) {
 
 }  // namespace
 
-async::Task<Result<Done>> set_finalizer(const Services& services, Declared& declared, bool wanted) {
+Effect set_finalizer(const Services& services, Declared& declared, bool wanted) {
   const kube::json::array& before = kube::array_at(declared.object, {"metadata", "finalizers"});
   kube::json::array finalizers;
   std::ranges::copy_if(before, std::back_inserter(finalizers), [](const auto& one) {
@@ -66,14 +65,12 @@ async::Task<bool> may_delete_items(Pass& pass, Declared& declared, Configuration
   }
   const auto since =
       parse_rfc3339(kube::text_at(declared.object, {"metadata", "deletionTimestamp"}));
-  const bool due = going && since && pass.services.clock.wall_now() >= *since + kDeletionGrace;
+  const bool due = going && since && pass.wall_now() >= *since + kDeletionGrace;
   memory.retry.at = pass.now() + std::chrono::seconds{1};
   co_return due;
 }
 
-async::Task<Result<Done>> report_idle(const Services& services,
-                                      Declared& declared,
-                                      Outcome outcome) {
+Effect report_idle(const Services& services, Declared& declared, Outcome outcome) {
   std::vector<Line> lines = stored_lines(declared.object);
   const bool passes = outcome.waits() || outcome.reason == "ManagementLoginRefused" ||
                       outcome.reason == "RateLimited";

@@ -1,13 +1,5 @@
 // Reads all that the decision about one write needs.
-#include "answers/decide_authority.hpp"
-#include "answers/kept_secret.hpp"
-#include "decide_fields.hpp"
-#include "decide_spelling.hpp"
 #include "writes.hpp"
-
-#include "baokeeper/resources/management.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -25,25 +17,20 @@ Problem read_secrets(Pass& pass, WriteView& view) {
     }
     const std::string name(text_at(from, schema::kDeclaredValue.secretKeyRef.name));
     const std::string key(text_at(from, schema::kDeclaredValue.secretKeyRef.key));
-    if (auto invalid = why_source_is_invalid(field, name, key)) {
-      co_return invalid;
-    }
+    CO_RETURN_IF_PROBLEM(why_source_is_invalid(field, name, key));
     const auto secret = co_await read_kept_secret(pass, name);
     if (!secret) {
-      Outcome outcome = secret_not_read(name, secret.error());
-      outcome.message = fmt::format("dataFrom.{}: {}", field, outcome.message);
-      co_return outcome;
+      const Outcome outcome = secret_not_read(name, secret.error());
+      co_return told(outcome.reason, "dataFrom.{}: {}", field, outcome.message);
     }
     if (secret->value(key).empty()) {
-      co_return Outcome{
-          "ValueMissing",
-          fmt::format(
-              "dataFrom.{}: create Secret {} with a value under key {}, unless another item is to "
-              "write it.{}",
-              field,
-              name,
-              key,
-              view.line.applied.empty() ? "" : " Until then no edit of this item is sent.")};
+      co_return told("ValueMissing",
+                     "dataFrom.{}: create Secret {} with a value under key {}, unless another item "
+                     "is to write it.{}",
+                     field,
+                     name,
+                     key,
+                     view.line.applied.empty() ? "" : " Until then no edit of this item is sent.");
     }
     view.fields[field] = secret->value(key);
   }
@@ -82,12 +69,9 @@ Problem read_fields(Comparison& run, WriteView& view, Mount mount) {
     }
     view.fields = std::move(fields.get_object());
     kube::json::value signing = object_at(view.item.written, schema::kDeclaredWrite.signedBy.data);
-    if (auto problem = co_await resolve_references(run, view.item, signing)) {
-      co_return problem;
-    }
+    CO_RETURN_IF_PROBLEM(co_await resolve_references(run, view.item, signing));
     view.signing = std::move(signing.get_object());
   }
-
   co_return co_await read_secrets(run.pass, view);
 }
 
@@ -110,79 +94,61 @@ Problem read_endpoint(Comparison& run, WriteView& view, bool is_in_kv) {
   view.endpoint = document ? Endpoint(*document, view.traits) : Endpoint();
   view.endpoint.readable |= listed.has_value();
   if (!view.endpoint.writable) {
-    co_return Outcome{
+    co_return told(
         "UnknownField",
-        fmt::format(
-            "path: its mount takes no write there. bao path-help lists the paths that it has{}.",
-            is_in_kv ? "; a secret of KV version 2 is below MOUNT/data/"
-            : view.endpoint.readable
-                ? "; a manifest cannot ask for what only a read gives, such as leased credentials"
-                : "")};
+        "path: its mount takes no write there. bao path-help lists the paths that it has{}.",
+        is_in_kv ? "; a secret of KV version 2 is below MOUNT/data/"
+        : view.endpoint.readable
+            ? "; a manifest cannot ask for what only a read gives, such as leased credentials"
+            : "");
   }
   // A transit key also takes the fields of its config.
   if (!view.traits.changed_at.empty()) {
     const auto more = co_await pass.schema(view.item.root() + view.traits.changed_at);
-    if (!more) {
-      co_return refused_by_openbao("read the schema", more.error());
-    }
+    CO_REFUSE_IF_ERROR(more, "read the schema");
     const Endpoint settings(*more);
     view.endpoint.fields.insert(settings.fields.begin(), settings.fields.end());
   }
   drop_names_of_path(view);
   use_names_of_request(view);
-  if (at(view.item.written, schema::kDeclaredWrite.signedBy).is_object()) {
+  if (view.traits.makes == Makes::IntermediateCa) {
     // The operator gives it to the issuer after the import.
     view.endpoint.fields.emplace("issuer_name", kube::Object());
   }
-  if (auto unknown = run.check_fields(view.endpoint, view.fields, "data")) {
-    co_return unknown;
-  }
+  CO_RETURN_IF_PROBLEM(run.check_fields(view.endpoint, view.fields, "data"));
   std::erase_if(view.generated,
                 [&view](const auto& field) { return !view.fields.contains(field); });
   co_return why_it_cannot_be_signed(view);
 }
 
-/// Without that mount, a request could be sent and not recorded, again and again.
-Problem restore_records_mount(Comparison& run) {
-  const auto mounts = co_await run.mounts_of({});
-  if (!mounts) {
-    co_return refused_by_openbao("read the mounts", mounts.error());
-  }
-  if ((*mounts)->at(api::kRecordsMount) != nullptr) {
-    co_return std::nullopt;
-  }
-  run.mounts.clear();
-  const auto enabled = co_await run.pass.write(mount_endpoint(api::kRecordsMount),
-                                               resources::records_mount_request());
-  if (!enabled) {
-    co_return refused_by_openbao("enable the mount of its records", enabled.error());
-  }
-  run.event(
-      true,
-      "MountRecreated",
-      {Kind::Mount, {}, std::string(api::kRecordsMount)},
-      "It was gone, with the operator's records of what it has sent. A snapshot may have them.");
-  co_return std::nullopt;
-}
-
-/// A mount may require check-and-set, and a deleted secret has a version too.
-async::Task<Result<Done>> read_secret_version(Pass& pass, WriteView& view) {
+/// A mount may require check-and-set, and a deleted secret has a version too. That of an item which
+/// the operator has had is undeleted, because a new one would lack the keys that people have added.
+Effect read_secret_version(Comparison& run, WriteView& view) {
   if (view.live) {
     view.secret_version = kube::number_at(*view.live, {"metadata", "version"});
     co_return Done{};
   }
-  const auto metadata = co_await pass.read(view.item.root() + view.traits.metadata_at);
-  if (!metadata) {
-    co_return metadata.is(ErrorKind::NotFound) ? Result<Done>(Done{}) : metadata.error();
+  const std::string mount = view.item.root() + view.mount;
+  const auto metadata = co_await run.pass.find(mount + "/metadata" + view.traits.secret);
+  CO_RETURN_IF_ERROR(metadata);
+  const auto version = view.secret_version = kube::number_at(*metadata, {"current_version"});
+  const bool was_ours = !view.is_once() && (view.record.exists || !view.line.applied.empty());
+  if (was_ours &&
+      kube::at(*metadata, {"versions", std::to_string(version), "destroyed"}) == false &&
+      may_overwrite(
+          view.item, view.line, view.corrects, view.record.exists && view.owns_record())) {
+    kube::Object body{{"versions", kube::json::array{version}}};
+    const auto done = co_await run.pass.write(mount + "/undelete" + view.traits.secret, body);
+    CO_RETURN_IF_ERROR(done);
+    run.event(view.item, {"DriftCorrected", "Its newest version was deleted, and is undeleted."});
   }
-  view.secret_version = kube::number_at(*metadata, {"current_version"});
-  // Somebody may have written it between the two reads, and that must not be overwritten unseen.
-  co_return co_await read_live(pass, view);
+  // Somebody may also have written it between the two reads, and that must not be overwritten.
+  co_return co_await read_live(run.pass, view);
 }
 
 }  // namespace
 
-async::Task<Result<Done>> read_live(Pass& pass, WriteView& view) {
+Effect read_live(Pass& pass, WriteView& view) {
   view.live.reset();
   view.write_at = view.item.name;
   if (is_authority(view.traits)) {
@@ -197,12 +163,9 @@ async::Task<Result<Done>> read_live(Pass& pass, WriteView& view) {
   std::string path = view.traits.shown_at.empty() ? view.item.name : view.traits.shown_at;
   if (auto listed = listed_item(view.item.name)) {
     listed->name = kube::text_at(view.fields, {listed->name_field});  // it may have had a reference
+    const std::string accessor(kube::text_at(view.fields, {"mount_accessor"}));
     const auto id =
-        co_await locate_listed(pass,
-                               view.item.root(),
-                               *listed,
-                               std::string(kube::text_at(view.fields, {"mount_accessor"})),
-                               view.line.uuid);
+        co_await locate_listed(pass, view.item.root(), *listed, accessor, view.line.uuid);
     CO_RETURN_IF_ERROR(id);
     path = id->empty() ? "" : fmt::format("{}/{}", listed->folder, *id);
     view.write_at = id->empty() ? listed->collection : path;
@@ -220,10 +183,7 @@ async::Task<Result<Done>> read_live(Pass& pass, WriteView& view) {
     view.live = std::move(shown).value();
     view.write_at = view.traits.changed_at.empty() ? view.write_at : view.traits.changed_at;
   }
-  const bool names_role_id = view.fields.contains("role_id") ||
-                             view.line.fields.contains("role_id") ||
-                             view.record.left_behind.contains("role_id");
-  if (view.live && !view.traits.role_id_at.empty() && names_role_id &&
+  if (view.live && !view.traits.role_id_at.empty() && view.endpoint.fields.contains("role_id") &&
       !view.live->contains("role_id")) {
     const auto id = co_await pass.read(view.item.root() + view.traits.role_id_at);
     CO_RETURN_IF_ERROR(id);
@@ -232,43 +192,9 @@ async::Task<Result<Done>> read_live(Pass& pass, WriteView& view) {
   co_return Done{};
 }
 
-async::Task<Result<Record>> read_record(Pass& pass, std::string endpoint) {
-  const auto stored = co_await pass.read(record_path(endpoint));
-  if (stored.is(ErrorKind::NotFound)) {
-    co_return Record();
-  }
-  CO_RETURN_IF_ERROR(stored);
-  co_return Record::from_json(*stored);
-}
-
-async::Task<Result<Done>> store_record(Pass& pass, WriteView& view, Record record) {
-  if (record == view.record) {
-    co_return Done{};
-  }
-  const auto stored = co_await pass.write(record_path(view.item.key()), record.to_json());
-  CO_RETURN_IF_ERROR(stored);
-  view.record = std::move(record);
-  co_return Done{};
-}
-
-async::Task<Result<Done>> take_record_back(Pass& pass, WriteView& view) {
-  const auto unsent = pass.memory.unsent.find(view.item.key());
-  if (unsent != pass.memory.unsent.end() && view.record.pending) {
-    const auto stored = co_await store_record(pass, view, Record::from_json(unsent->second));
-    CO_RETURN_IF_ERROR(stored);
-  }
-  pass.memory.unsent.erase(view.item.key());
-  co_return Done{};
-}
-
 Problem observe_write(Comparison& run, WriteView& view) {
-  if (auto problem = co_await restore_records_mount(run)) {
-    co_return problem;
-  }
   const auto mounts = co_await run.mounts_of(view.item);
-  if (!mounts) {
-    co_return refused_by_openbao("read the mounts", mounts.error());
-  }
+  CO_REFUSE_IF_ERROR(mounts, "read the mounts");
   const Mount* mount = (*mounts)->serving(view.item.name);
   if (mount == nullptr) {
     co_return Outcome{
@@ -282,26 +208,21 @@ Problem observe_write(Comparison& run, WriteView& view) {
   if (!view.item.label.empty() && !makes_another_each_time(view.traits)) {
     co_return Outcome{
         "ItemInvalid",
-        "A label after # is only for a path that gives another secret ID, token, CA or "
-        "certificate at each request. Remove it; no name in a manifest can have a #."};
+        "A label after # is only for a path that gives another secret ID, token, CA or certificate "
+        "at each request. Remove it; no name in a manifest can have a #."};
   }
+  view.owners_aliases =
+      view.mount == "identity" ? run.owners.aliases_as_items() : view.owners_aliases;
   view.of_relatives = run.owners.data_of_relatives(*mount, view.item);
-  if (auto twice = why_part_contradicts(view, whole_of(*mount, view.item.name))) {
-    co_return twice;
-  }
+  CO_RETURN_IF_PROBLEM(why_part_contradicts(view, whole_of(*mount, view.item.name)));
   const bool is_in_kv = mount->kv_version() != 0;
-  auto problem = co_await read_fields(run, view, *mount);
-  if (!problem) {
-    problem = co_await read_endpoint(run, view, is_in_kv);
-  }
-  if (problem) {
-    co_return problem;
-  }
+  CO_RETURN_IF_PROBLEM(co_await read_fields(run, view, *mount));
+  CO_RETURN_IF_PROBLEM(co_await read_endpoint(run, view, is_in_kv));
+  CO_RETURN_IF_PROBLEM(co_await resolve_aliases(run, view));
   const auto record = co_await read_record(run.pass, view.item.key());
-  if (!record) {
-    co_return refused_by_openbao("read its record", record.error());
-  }
+  CO_REFUSE_IF_ERROR(record, "read its record");
   view.record = record->uuid == view.uuid ? *record : record->passwords_only();
+  view.line.baseline = view.record.baseline.empty() ? view.line.baseline : view.record.baseline;
   if (record->exists && record->uuid != view.uuid && record->revision == view.revision() &&
       !record->pending && run.owners.is_declared_by(view.item, record->owner)) {
     view.of_former_mount = *record;
@@ -310,22 +231,19 @@ Problem observe_write(Comparison& run, WriteView& view) {
   if (const std::string older = older_path_of(view);
       !older.empty() && (!view.record.exists || view.record.found) &&
       run.owners.declares({Kind::Write, view.item.ns, older, view.item.label})) {
-    co_return Outcome{
-        "ItemDeclaredTwice",
-        fmt::format("{} stands for the same CA. For a further one, end the path with a "
-                    "label such as #second, and give it an issuer_name.",
-                    older)};
+    co_return told("ItemDeclaredTwice",
+                   "{} stands for the same CA. For a further one, end the path with a label such "
+                   "as #second, and give it an issuer_name.",
+                   older);
   }
   auto read = co_await take_record_back(run.pass, view);
   if (read) {
     read = co_await read_live(run.pass, view);
   }
   if (read && view.traits.kv_version == 2) {
-    read = co_await read_secret_version(run.pass, view);
+    read = co_await read_secret_version(run, view);
   }
-  if (!read) {
-    co_return refused_by_openbao("read it", read.error());
-  }
+  CO_REFUSE_IF_ERROR(read, "read it");
   co_return co_await generate_passwords(run.pass, view);
 }
 

@@ -1,55 +1,35 @@
 // Deletes an item that has left its manifest. What holds data goes only after a snapshot.
-#include "configurations.hpp"
-#include "decide_removal.hpp"
 #include "writes.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/duration.hpp"
 
-#include <fmt/format.h>
-
 namespace baokeeper::management {
 namespace {
 
-/// Only an empty KV mount is known to hold nothing.
-async::Task<bool> is_empty_mount(Pass& pass, Place place, int kv_version) {
-  if (kv_version == 0) {
-    co_return false;
-  }
-  const auto keys = co_await pass.list(
-      fmt::format("{}{}/{}", place.root(), place.name, kv_version == 2 ? "metadata/" : ""));
-  co_return keys && keys->empty();
-}
-
-async::Task<Result<kube::Object>> trigger_backup(Pass& pass, api::WallTime requested) {
-  kube::Object patch;
-  kube::make_at(patch, {"metadata"})["uid"] = pass.cluster->uid;
-  kube::make_at(patch, {"metadata", "annotations"})[api::kTriggerBackupAnnotation] =
-      format_rfc3339(requested);
-  co_return co_await pass.services.api.merge_patch({kube::kOpenBaoClusters, pass.cluster->key},
-                                                   std::move(patch),
-                                                   {.field_manager = kFieldManager});
-}
-
 enum class Contents { Gone, Replaceable, Data, Protected };
 
-async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
-  if (line.kind == Kind::Mount) {
-    const bool empty = co_await is_empty_mount(pass, line, mount.kv_version());
-    co_return empty ? Contents::Replaceable : Contents::Data;
+async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount, Record record) {
+  const bool is_mount = line.kind == Kind::Mount;
+  const PathTraits traits = is_mount ? PathTraits() : traits_of(mount, line.name);
+  // Of all mounts, only an empty KV mount is known to hold nothing.
+  const bool is_kv = is_mount && mount.kv_version() != 0;
+  const std::string secrets = line.name + (mount.kv_version() == 2 ? "/metadata/" : "/");
+  if (is_kv || !traits.data_listed_at.empty()) {
+    const auto keys = co_await pass.list(line.root() + (is_kv ? secrets : traits.data_listed_at));
+    if (keys && keys->empty()) {
+      co_return Contents::Replaceable;
+    }
   }
-  const PathTraits traits = traits_of(mount, line.name);
   if (traits.makes != Makes::Other) {
-    const auto record = co_await read_record(pass, line.key());
-    CO_RETURN_IF_ERROR(record);
-    if (!record->exists) {
+    if (!record.exists) {
       co_return Contents::Gone;  // what it made went in an earlier attempt, with its record
     }
-    const bool has_key = is_authority(traits) && !(record->made.empty() && record->earlier.empty());
+    const bool has_key = is_authority(traits) && !(record.made.empty() && record.earlier.empty());
     co_return has_key ? Contents::Data : Contents::Replaceable;
   }
   if (!traits.holds_data) {
-    co_return Contents::Replaceable;
+    co_return is_mount ? Contents::Data : Contents::Replaceable;
   }
   const auto shown = co_await pass.read(line.endpoint());
   if (!shown && is_unsupported(shown.error())) {
@@ -63,23 +43,24 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount) {
     co_return kube::at(*shown, {"deletion_allowed"}) == false ? Contents::Protected
                                                               : Contents::Data;
   }
-  const auto stored = co_await pass.read(record_path(line.key()));
-  if (!stored) {
-    co_return stored.is(ErrorKind::NotFound) ? Result<Contents>(Contents::Data) : stored.error();
-  }
-  co_return is_as_sent(line, *shown, Record::from_json(*stored)) ? Contents::Replaceable
-                                                                 : Contents::Data;
+  const kube::Object& secret = traits.kv_version == 2 ? kube::object_at(*shown, {"data"}) : *shown;
+  co_return is_as_sent(line, secret, record) ? Contents::Replaceable : Contents::Data;
 }
 
 async::Task<SnapshotStep> await_snapshot(Comparison& run, Line& line) {
   Pass& pass = run.pass;
-  const api::WallTime now =
-      std::chrono::floor<std::chrono::seconds>(pass.services.clock.wall_now());
+  const api::WallTime now = std::chrono::floor<std::chrono::seconds>(pass.wall_now());
   SnapshotStep step = decide_snapshot(*pass.cluster, line, now);
   if (step.action == SnapshotStep::Action::Request) {
     line.snapshot_requested = now;
   } else if (step.action == SnapshotStep::Action::Trigger && !pass.stopped) {
-    const auto triggered = co_await trigger_backup(pass, line.snapshot_requested.value_or(now));
+    kube::Object patch{{"metadata", kube::Object{{"uid", pass.cluster->uid}}}};
+    kube::make_at(patch, {"metadata", "annotations"})[api::kTriggerBackupAnnotation] =
+        format_rfc3339(line.snapshot_requested.value_or(now));
+    const auto triggered =
+        co_await pass.services.api.merge_patch({kube::kOpenBaoClusters, pass.cluster->key},
+                                               std::move(patch),
+                                               {.field_manager = kFieldManager});
     if (!triggered && !is_transient(triggered.error().kind)) {
       step.outcome = {
           "SnapshotImpossible",
@@ -90,18 +71,13 @@ async::Task<SnapshotStep> await_snapshot(Comparison& run, Line& line) {
   co_return step;
 }
 
-/// An item that is declared again is then a new one.
-async::Task<Result<Done>> forget_item(Pass& pass, std::string endpoint) {
-  const std::string path = record_path(endpoint);
-  const auto stored = co_await pass.read(path);
-  if (!stored) {
-    co_return stored.is(ErrorKind::NotFound) ? Result<Done>(Done{}) : stored.error();
-  }
-  const Record kept = Record::from_json(*stored).passwords_only();
-  if (kept.used.empty()) {
-    co_return co_await pass.remove(path);
-  }
-  co_return co_await pass.write(path, kept.to_json());
+/// An item that is declared again is then a new one, unless OpenBao can undelete it.
+Effect forget_item(Pass& pass, Line line, std::optional<Mount> mount, Record record) {
+  const bool is_write = mount && line.kind == Kind::Write;
+  const PathTraits traits = is_write ? traits_of(*mount, line.name) : PathTraits();
+  record.owner = kReleased;
+  record.ended = is_authority(traits) || !record.exists ? record.ended : record.made;
+  return write_record(pass, line.key(), traits.kv_version == 2 ? record : record.passwords_only());
 }
 
 enum class Afterwards { Gone, Reset, Unchanged, Unknown };
@@ -129,16 +105,13 @@ async::Task<Result<Afterwards>> delete_and_read(Pass& pass, std::string path, bo
                                                                    : Afterwards::Unchanged;
 }
 
-async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount) {
-  if (const PathTraits traits = traits_of(mount, line.name); traits.makes != Makes::Other) {
-    const auto record = co_await read_record(pass, line.key());
-    CO_RETURN_IF_ERROR(record);
-    if (!record->made.empty() || !record->earlier.empty()) {
-      auto ending = is_authority(traits) ? delete_authorities(pass, line, mount.path, *record)
-                                         : end_credential(pass, line, traits.makes, record->made);
-      const auto ended = co_await std::move(ending);
-      co_return ended ? Result<Afterwards>(Afterwards::Gone) : ended.error();
-    }
+async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount, Record record) {
+  const PathTraits traits = traits_of(mount, line.name);
+  if (traits.makes != Makes::Other && (!record.made.empty() || !record.earlier.empty())) {
+    auto ending = is_authority(traits) ? delete_authorities(pass, line, mount.path, record)
+                                       : end_credential(pass, line, traits.makes, record.made);
+    const auto ended = co_await std::move(ending);
+    co_return ended ? Result<Afterwards>(Afterwards::Gone) : ended.error();
   }
   if (const auto listed = listed_item(line.name); listed && !line.uuid.empty()) {
     co_return co_await delete_and_read(
@@ -146,8 +119,8 @@ async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount)
   }
   const bool is_setting = is_at(mount, line.name, "*", "config config/*") ||
                           is_at(mount, line.name, "approle", "role/+/+");
-  const auto deleted = co_await delete_and_read(
-      pass, line.endpoint(), is_setting && !traits_of(mount, line.name).holds_data);
+  const auto deleted =
+      co_await delete_and_read(pass, line.endpoint(), is_setting && !traits.holds_data);
   if (!deleted || *deleted != Afterwards::Unchanged || !ignores_case(mount, line.name)) {
     co_return deleted;
   }
@@ -166,33 +139,26 @@ async::Task<Result<Afterwards>> delete_mount(Comparison& run, Line line) {
 }
 
 /// `evidence` ends the Event's message.
-async::Task<std::optional<Outcome>> delete_item(Comparison& run,
-                                                Line line,
-                                                std::optional<Mount> mount,
-                                                std::string evidence) {
+Problem delete_item(
+    Comparison& run, Line& line, std::optional<Mount> mount, Record record, std::string evidence) {
   auto deleting = line.kind == Kind::Mount ? delete_mount(run, line)
-                  : mount                  ? delete_write(run.pass, line, *mount)
+                  : mount                  ? delete_write(run.pass, line, *mount, record)
                                            : delete_and_read(run.pass, line.endpoint(), false);
   Result<Afterwards> deleted = co_await std::move(deleting);
   if (!deleted && is_unsupported(deleted.error())) {
-    run.event(false,
-              "ItemDeleted",
-              line,
-              "It has left the manifest. OpenBao takes no deletion at this path, so it stays as "
-              "long as its mount.");
+    line.deletes = false;  // it stays as long as its mount
     co_return std::nullopt;
   }
   if (deleted && *deleted == Afterwards::Unchanged) {
     deleted = make_error(ErrorKind::Invalid, "OpenBao accepted the request, and still has it");
   }
   if (deleted) {
-    const auto forgotten = co_await forget_item(run.pass, line.key());
+    const auto forgotten = co_await forget_item(run.pass, line, mount, record);
     deleted = forgotten ? deleted : forgotten.error();
   }
   if (!deleted) {
-    Outcome refused = refused_by_openbao("delete it", deleted.error());
-    refused.message += " To keep it, declare it again without deletionPolicy.";
-    co_return refused;
+    co_return refused_by_openbao("delete it", deleted.error())
+        .and_also({{}, "To keep it, declare it again without deletionPolicy."});
   }
   if (*deleted == Afterwards::Gone) {
     run.deleted.push_back(line);
@@ -203,14 +169,13 @@ async::Task<std::optional<Outcome>> delete_item(Comparison& run,
                     user->configuration,
                     user->place.name);
   }
-  run.event(false,
-            "ItemDeleted",
-            line,
-            fmt::format("It has left the manifest, and {}.{}",
-                        *deleted == Afterwards::Gone    ? "is deleted"
-                        : *deleted == Afterwards::Reset ? "OpenBao has its defaults again"
-                                                        : "OpenBao has accepted its deletion",
-                        evidence));
+  run.event(line,
+            told("ItemDeleted",
+                 "It has left the manifest, and {}.{}",
+                 *deleted == Afterwards::Gone    ? "is deleted"
+                 : *deleted == Afterwards::Reset ? "OpenBao has its defaults again"
+                                                 : "OpenBao has accepted its deletion",
+                 evidence));
   co_return std::nullopt;
 }
 
@@ -224,37 +189,53 @@ bool has_moved_to_its_whole(const Owners& owners, const Mount& mount, const Line
          std::ranges::any_of(owners.data_of_relatives(mount, line), had_it);
 }
 
-/// Empty where it can be deleted at its path.
-async::Task<Result<std::string>> why_write_stays(Comparison& run, Line line, Mounts mounts) {
-  const auto record = co_await read_record(run.pass, line.key());
-  CO_RETURN_IF_ERROR(record);
-  const Mount* serving = mounts.serving(line.name);
-  if (const Mount* own = mounts.with_uuid(record->uuid); own != nullptr && own != serving) {
-    co_return fmt::format(
-        "Nothing is deleted, because its mount has moved to {}. Delete {} there, unless you have "
-        "declared it there.",
-        own->path,
-        record->made.empty() ? "it" : record->made);
+/// OpenBao needs such an item, a database's connection for one, to end the leases of its mount.
+Problem why_leases_need_it(Comparison& run, Line line, Mount mount) {
+  for (const Line& other : run.left) {
+    if (line.kind != Kind::Write || !is_within(other, {Kind::Mount, line.ns, mount.path})) {
+      continue;
+    }
+    const auto issued = co_await find_issued(run.pass, other, mount, run.pass.wall_now());
+    if (issued || (other.kind == Kind::Mount && other.deletes)) {
+      co_return told("DeletionWaits",
+                     "It has left the manifest, and is deleted after {}{}.",
+                     issued ? "the leases of " : "",
+                     other.text());
+    }
   }
-  co_return serving == nullptr && record->uuid.empty()
-      ? "Nothing is deleted, because no mount serves its path. If that mount has moved, delete it "
-        "there."
-      : "";
+  co_return std::nullopt;
+}
+
+std::optional<Outcome> why_write_stays(const Line& line,
+                                       const Mounts& mounts,
+                                       const Record& record) {
+  const Mount* serving = mounts.serving(line.name);
+  const Mount* own = mounts.with_uuid(record.uuid);
+  if (own != nullptr ? own == serving : serving != nullptr || !record.uuid.empty()) {
+    return std::nullopt;
+  }
+  return told("MountDiffers",
+              "It has left the manifest. Nothing is deleted, because its mount {}. Delete {} "
+              "there, unless you have declared it there.",
+              own != nullptr ? "has moved to " + own->path : "is gone or has moved",
+              record.made.empty() ? "it" : record.made);
 }
 
 }  // namespace
 
-async::Task<Result<Done>> release_item(Comparison& run, Place place) {
+Effect release_item(Comparison& run, Place place) {
   auto record = co_await read_record(run.pass, place.key());
   CO_RETURN_IF_ERROR(record);
   if (!record->exists || record->owner == kReleased) {
     co_return Done{};
   }
   record->owner = kReleased;
-  co_return co_await run.pass.write(record_path(place.key()), record->to_json());
+  co_return co_await write_record(run.pass, place.key(), *record);
 }
 
-async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
+Problem remove_item(Comparison& run, Line& line) {
+  const auto record = co_await read_record(run.pass, line.key());
+  CO_REFUSE_IF_ERROR(record, "read its record");
   const auto mounts = co_await run.mounts_of(line);
   if (!mounts && !mounts.is(ErrorKind::NotFound)) {
     co_return refused_by_openbao("read the mounts", mounts.error());
@@ -272,53 +253,44 @@ async::Task<std::optional<Outcome>> remove_item(Comparison& run, Line& line) {
     [[maybe_unused]] const auto released = co_await release_item(run, line);
     co_return std::nullopt;
   }
-  std::optional<Mount> serving;
-  if (mount != nullptr) {
-    serving = *mount;
-  }
-  if (mounts && line.kind == Kind::Write) {
-    const auto stays = co_await why_write_stays(run, line, **mounts);
-    if (!stays) {
-      co_return refused_by_openbao("read its record", stays.error());
-    }
-    if (!stays->empty()) {
-      run.deleted.push_back(line);  // a restore would put it back at this path
-      run.event(true, "MountDiffers", line, "It has left the manifest. " + *stays);
-      co_return std::nullopt;
-    }
+  const auto serving = mount != nullptr ? std::optional(*mount) : std::nullopt;
+  const auto stays =
+      mounts && line.kind == Kind::Write ? why_write_stays(line, **mounts, *record) : std::nullopt;
+  if (stays) {
+    run.deleted.push_back(line);  // a restore would put it back at this path
+    run.event(line, *stays);
+    co_return std::nullopt;
   }
   if (!is_mount && serving && has_moved_to_its_whole(run.owners, *serving, line)) {
     co_return std::nullopt;
   }
   Result<Contents> contents = Contents::Replaceable;
   if (serving) {
-    contents = co_await contents_of(run.pass, line, *serving);
+    contents = co_await contents_of(run.pass, line, *serving, *record);
   }
-  if (!contents) {
-    co_return refused_by_openbao("read it", contents.error());
-  }
+  CO_REFUSE_IF_ERROR(contents, "read it");
   if (*contents == Contents::Gone) {  // transit would refuse to delete it again
     run.deleted.push_back(line);
-    const auto forgotten = co_await forget_item(run.pass, line.key());
+    const auto forgotten = co_await forget_item(run.pass, line, serving, *record);
     co_return forgotten ? std::optional<Outcome>()
                         : refused_by_openbao("delete its record", forgotten.error());
   }
   if (*contents == Contents::Protected) {  // every attempt would cost a backup
-    co_return Outcome{
-        "RefusedByOpenBao",
-        fmt::format("It has left the manifest, and OpenBao deletes it only with deletion_allowed "
-                    "at {}/config. To keep it, declare it again without deletionPolicy.",
-                    line.name)};
+    co_return told("RefusedByOpenBao",
+                   "It has left the manifest, and OpenBao deletes it only with deletion_allowed at "
+                   "{}/config. To keep it, declare it again without deletionPolicy.",
+                   line.name);
   }
   std::string evidence = is_mount ? " It was empty." : "";
-  if (*contents == Contents::Data) {
+  if (serving && *contents == Contents::Data) {
+    CO_RETURN_IF_PROBLEM(co_await why_leases_need_it(run, line, *serving));
     const SnapshotStep step = co_await await_snapshot(run, line);
     if (step.action != SnapshotStep::Action::Delete) {
       co_return step.outcome;
     }
     evidence = fmt::format(" Snapshot {} has its data.", step.key);
   }
-  co_return co_await delete_item(run, line, std::move(serving), std::move(evidence));
+  co_return co_await delete_item(run, line, serving, *record, std::move(evidence));
 }
 
 }  // namespace baokeeper::management

@@ -1,94 +1,67 @@
 // One write: it is compared, sent if it differs, and read back. Then come its aliases, the CA that
 // it has made, and its Secret.
-#include "answers/decide_authority.hpp"
-#include "answers/decide_fingerprint.hpp"
-#include "decide_body.hpp"
-#include "decide_enforcement.hpp"
-#include "decide_fields.hpp"
-#include "names/decide_aliases.hpp"
+#include "decide_drift.hpp"
 #include "writes.hpp"
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <algorithm>
+#include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::management {
 namespace {
 
 /// OpenBao accepts a role whose policy is missing or misspelt, and the role then grants nothing.
 Problem find_missing_policy(Comparison& run, const WriteView& view) {
-  Pass& pass = run.pass;
   std::vector<std::string> names = added_policies(view);
   // A declared policy may itself wait for the ID of this very group.
   std::erase_if(names, [&run, &view](const std::string& name) {
-    return view.item.name.starts_with("identity/") &&
-           std::ranges::any_of(run.lines, [&name](const Line& line) {
-             return line.kind == Kind::Policy && line.name == name &&
-                    line.outcome.reason == "ValueMissing";
-           });
+    const Line* policy = line_at({Kind::Policy, view.item.ns, name}, run.lines);
+    return view.mount == "identity" && policy != nullptr &&
+           policy->outcome.reason == "ValueMissing";
   });
   if (names.empty() || flag_at(view.item.written, schema::kDeclaredWrite.allowMissingPolicies)) {
     co_return std::nullopt;
   }
-  const auto known = co_await pass.list(view.item.root() + "sys/policies/acl");
-  if (!known) {
-    co_return refused_by_openbao("list the policies", known.error());
-  }
+  const auto known = co_await run.pass.list(view.item.root() + "sys/policies/acl");
+  CO_REFUSE_IF_ERROR(known, "list the policies");
   for (const std::string& name : names) {
     if (name != "default" && std::ranges::find(*known, name) == known->end()) {
-      co_return Outcome{
-          "PolicyMissing",
-          fmt::format("OpenBao has no policy {}. Declare it in spec.policies, correct its name, or "
-                      "set allowMissingPolicies.{}",
-                      name,
-                      view.live ? " Until then the item keeps the rights that it had." : "")};
+      co_return told("PolicyMissing",
+                     "OpenBao has no policy {}. Declare it in spec.policies, correct its name, or "
+                     "set allowMissingPolicies.{}",
+                     name,
+                     view.live ? " Until then the item keeps the rights that it had." : "");
     }
   }
   co_return std::nullopt;
 }
 
-/// A rotation takes the password away from the manifest, so the settings come first.
-bool rotation_waits(const Comparison& run, const std::string& settings) {
-  return !settings.empty() && std::ranges::any_of(run.lines, [&](const Line& line) {
-    return line.name == settings && !line.outcome.good();
-  });
-}
-
 Problem why_it_waits(Comparison& run, const WriteView& view, bool once) {
-  if (rotation_waits(run, view.traits.rotates)) {
+  // A rotation takes the password away from the manifest, so the settings come first.
+  const Line* settings = line_at({Kind::Write, view.item.ns, view.traits.rotates}, run.lines);
+  if (settings != nullptr && !settings->outcome.good()) {
     co_return Outcome{"ValueMissing",
                       "The password is rotated once the settings that have it are in sync."};
   }
-  if (auto unprotected = why_login_waits(view, run.protections, run.lines)) {
-    co_return unprotected;
+  CO_RETURN_IF_PROBLEM(why_login_waits(view, run.protections, run.lines));
+  CO_RETURN_IF_PROBLEM(co_await find_missing_policy(run, view));
+  if (once) {
+    CO_RETURN_IF_PROBLEM(co_await prepare_answer(run.pass, view));
   }
-  auto problem = co_await find_missing_policy(run, view);
-  if (!problem && once) {
-    problem = co_await prepare_answer(run.pass, view);
-  }
-  if (!problem && !signer_of(view).empty()) {
-    problem = co_await check_signer(run, view);
-  }
-  co_return problem;
+  co_return co_await check_signer(run, view);
 }
 
 /// First the record, so that no crash leaves a rotated password that may be sent again.
-async::Task<Result<Done>> note_rotation(Pass& pass, std::string settings) {
+Effect note_rotation(Pass& pass, std::string settings) {
   auto record = co_await read_record(pass, settings);
   CO_RETURN_IF_ERROR(record);
   if (record->used == record->rotated) {
     co_return Done{};
   }
   record->rotated = record->used;
-  co_return co_await pass.write(record_path(settings), record->to_json());
+  co_return co_await write_record(pass, settings, *record);
 }
 
 /// The table of paths that reset what a write leaves out knows only the built-in engines.
-async::Task<Result<Done>> undo_side_effects(Comparison& run,
-                                            WriteView& view,
-                                            WriteStep step,
-                                            kube::Object before) {
+Effect undo_side_effects(Comparison& run, WriteView& view, WriteStep step, kube::Object before) {
   const kube::Object changed = changed_unasked(view, step, before);
   if (changed.empty()) {
     co_return Done{};
@@ -98,30 +71,25 @@ async::Task<Result<Done>> undo_side_effects(Comparison& run,
   const auto read = co_await read_live(run.pass, view);
   CO_RETURN_IF_ERROR(read);
   for (const auto& field : changed_unasked(view, step, before)) {
-    run.event(true,
-              "WriteWarning",
-              view.item,
-              fmt::format("The write has also changed {}, which the manifest does not name.{}",
-                          std::string_view(field.key()),
-                          written ? "" : " OpenBao refuses its former value."));
+    run.event(view.item,
+              told("WriteWarning",
+                   "The write has also changed {}, which the manifest does not name.{}",
+                   std::string_view(field.key()),
+                   written ? "" : " OpenBao refuses its former value."));
   }
   co_return Done{};
 }
 
 /// Only a request that is sent once needs its answer, and gets the long timeout for it.
-async::Task<Result<kube::Object>> send_request(Pass& pass, const WriteView& view, WriteStep step) {
+Answer send_request(Pass& pass, const WriteView& view, WriteStep step) {
   if (view.traits.makes == Makes::CustomSecretId) {
     co_return co_await register_secret_id(pass, view, std::move(step.body));
   }
-  if (step.once) {
-    co_return co_await pass.ask(view.item.root() + view.write_at, std::move(step.body));
-  }
-  const auto written = co_await pass.write(view.item.root() + view.write_at, std::move(step.body));
-  CO_RETURN_IF_ERROR(written);
-  co_return kube::Object();
+  const auto verb = step.once ? Pass::Verb::Ask : Pass::Verb::Write;
+  co_return co_await pass.send(verb, view.item.root() + view.write_at, std::move(step.body));
 }
 
-async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep step) {
+Effect send_write(Comparison& run, WriteView& view, WriteStep step) {
   Pass& pass = run.pass;
   const Record record_before = view.record;
   const std::optional<kube::Object> before = view.live;
@@ -145,7 +113,7 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
                         "factor. Use a mount and an entity that no enforcement names");
   }
   if (!answer && !is_unknown_outcome(answer.error().kind) && !answer.is(ErrorKind::ServerError)) {
-    pass.memory.unsent[view.item.key()] = record_before.to_json();
+    pass.memory.unsent[view.item.key()] = record_before;
     const auto taken_back = co_await take_record_back(pass, view);
     CO_RETURN_IF_ERROR(taken_back);
   }
@@ -156,11 +124,10 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
     co_return Done{};
   }
   auto read = co_await read_live(pass, view);
-  if (read && !before && view.traits.makes_key && !record_after(view, step, {}).shown.empty()) {
+  if (read && !before && view.traits.makes_key && !record_after(view, step).shown.empty()) {
     read = co_await pass.write(view.item.root() + view.write_at, step.body);  // now to its config
-    if (read) {
-      read = co_await read_live(pass, view);
-    }
+    CO_RETURN_IF_ERROR(read);
+    read = co_await read_live(pass, view);
   }
   if (read && before) {
     read = co_await undo_side_effects(run, view, step, *before);
@@ -168,17 +135,14 @@ async::Task<Result<Done>> send_write(Comparison& run, WriteView& view, WriteStep
   if (!read || step.is_partial) {
     co_return read;
   }
-  co_return co_await store_record(
-      pass, view, record_after(view, step, before.value_or(kube::Object())));
+  co_return co_await store_record(pass, view, record_after(view, step));
 }
 
 /// Sends what differs, and gives the outcome of the comparison after that.
 async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   WriteStep step = decide_write(view);
   if (step.sends) {
-    if (auto problem = co_await why_it_waits(run, view, step.once)) {
-      co_return std::move(*problem);
-    }
+    CO_RETURN_IF_PROBLEM(co_await why_it_waits(run, view, step.once));
   }
   const bool replaces_unknown_id = step.sends && view.traits.makes == Makes::CustomSecretId &&
                                    view.live && view.record.made.empty();
@@ -189,9 +153,6 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
     Error error = done.error();
     error.message = without_secrets(error.message, view);
     Outcome refused = refused_by_openbao("write it", error);
-    if (error.message.find("invalid member group ID") != std::string::npos) {
-      refused.message += " A group takes members only from its own namespace.";
-    }
     if (!step.resets.empty()) {
       refused.message += fmt::format(
           " The request also resets {}, which has left the manifest. If OpenBao refuses that, "
@@ -208,19 +169,16 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
     co_return step.outcome;
   }
   if (replaces_unknown_id) {
-    run.event(true,
-              "WriteWarning",
-              view.item,
-              "The secret ID before this one may still log in, because its accessor was not "
-              "recorded. Destroy it at the role's secret-id/destroy.");
+    run.event(view.item,
+              {"WriteWarning",
+               "The secret ID before this one may still log in, because its accessor was not "
+               "recorded. Destroy it at the role's secret-id/destroy."});
   }
   line.applied = view.item.digest;
   if (std::exchange(line.revision, std::string(view.revision())) != view.revision()) {
     line.made.clear();
   }
-  std::erase_if(line.fields, [&view](const std::string& field) {
-    return field != kAliasesField || !view.item.name.starts_with("identity/");
-  });
+  line.fields.clear();
   for (const auto& field : view.fields) {
     line.fields.emplace(field.key());
   }
@@ -228,9 +186,7 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
     co_return step.outcome;
   }
   if (view.record.pending) {
-    if (auto problem = co_await settle_answer(run.pass, view)) {
-      co_return std::move(*problem);
-    }
+    CO_RETURN_IF_PROBLEM(co_await settle_answer(run.pass, view));
   }
   WriteView now = view;
   now.line = line;
@@ -241,82 +197,100 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   co_return after.sends ? value_not_taken({"this item"}) : after.outcome;
 }
 
-/// The secret ID or token before the last one goes only once the Secret has the new one.
-Problem end_former_credential(Pass& pass, WriteView& view) {
-  Record record = view.record;
-  const std::string former = std::exchange(record.replaced, {});
-  if (former.empty() || record.pending) {
-    co_return std::nullopt;
+Problem check_what_it_made(Comparison& run, WriteView& view, bool existed) {
+  if (is_authority(view.traits)) {
+    if (awaits_its_name(view, view.record)) {
+      run.resolved.clear();  // a name or "default" will stand for another issuer
+    }
+    CO_RETURN_IF_PROBLEM(co_await check_issuer(run.pass, view));
+  } else if (view.traits.imports_ca && view.live) {
+    CO_RETURN_IF_PROBLEM(co_await check_imported_issuer(run, view, !existed));
+  } else if (view.traits.makes != Makes::Other) {
+    CO_RETURN_IF_PROBLEM(co_await end_former_credential(run.pass, view));
   }
-  Result<Done> done = Done{};
-  if (former != record.made) {
-    done = co_await end_credential(pass, view.item, view.traits.makes, former);
-  }
-  if (done) {
-    done = co_await store_record(pass, view, std::move(record));
-  }
-  co_return done ? std::optional<Outcome>()
-                 : refused_by_openbao("end the one that this replaces", done.error());
+  co_return co_await sync_secret(run, view);
 }
 
-Problem check_what_it_made(Comparison& run, WriteView& view) {
-  Pass& pass = run.pass;
-  std::optional<Outcome> problem;
-  if (is_authority(view.traits)) {
-    const bool renews = is_renewal(view, view.record);
-    problem = co_await check_issuer(pass, view);
-    if (renews) {
-      run.resolved.clear();  // a name or "default" now stands for another issuer
-    }
-  } else if (view.traits.imports_ca && view.live && brings_key(view)) {
-    problem = why_it_cannot_issue(*view.live, pass.services.clock.wall_now());
-  } else if (view.traits.makes != Makes::Other) {
-    problem = co_await end_former_credential(pass, view);
+/// `taken`: why it cannot have one of its aliases. Its other fields are sent all the same.
+async::Task<Outcome> sync_all_of(Comparison& run,
+                                 WriteView& view,
+                                 Line& line,
+                                 std::optional<Outcome> taken) {
+  const bool existed = view.live.has_value();
+  const bool has_aliases =
+      declared_aliases(view.item) || former_fields(view).contains(std::string(kAliasesField));
+  const Outcome outcome = co_await sync_fields(run, view, line);
+  if (listed_item(view.item.name) && view.live) {
+    line.uuid = kube::text_at(*view.live, {"id"});
   }
-  if (!problem) {
-    problem = co_await sync_secret(run, view);
+  if (!outcome.good() || taken) {
+    co_return taken.value_or(outcome);
   }
-  co_return problem;
+  line.made = fingerprint_of(view);
+  if (view.live && view.mount == "identity" && has_aliases) {
+    CO_RETURN_IF_PROBLEM(co_await sync_aliases(run, view, line, existed));
+  }
+  CO_RETURN_IF_PROBLEM(co_await check_what_it_made(run, view, existed));
+  co_return view.lost_password.value_or(outcome);
+}
+
+/// Adds what concerns the rest of the item: its other fields, and what it has issued.
+async::Task<Outcome> watch_write(
+    Comparison& run, const WriteView& before, WriteView& view, Line& line, Outcome outcome) {
+  const auto others = other_fields(view);
+  if (!others || (line.applied.empty() && view.record.baseline.empty())) {
+    co_return outcome;
+  }
+  line.baseline =
+      next_baseline(before.line.baseline, other_fields(before), *others, before.is_revised());
+  outcome = with_other_fields(std::move(outcome), view.item, line.baseline, *others);
+  Record record =
+      view.record.exists ? view.record : record_after(view, {.record = record_of_manifest(view)});
+  record.baseline = line.baseline;
+  if (has_narrowed(before, view, outcome)) {
+    record.narrowed = format_rfc3339(run.pass.wall_now());
+    run.pass.memory.issued.erase(view.item.key());
+  }
+  if (const auto time = parse_rfc3339(record.narrowed)) {
+    const auto issued =
+        co_await find_issued(run.pass, view.item, {view.mount, {{"type", view.mount_type}}}, *time);
+    outcome = issued ? outcome.and_also(*issued) : outcome;
+    record.narrowed = issued ? record.narrowed : "";
+  }
+  // An item of an earlier release gets its baseline with the next write to its record.
+  if (view.record != before.record || !view.record.baseline.empty() || !record.narrowed.empty()) {
+    const auto stored = co_await store_record(run.pass, view, std::move(record));
+    CO_REFUSE_IF_ERROR(stored, "write its record");
+  }
+  co_return outcome;
 }
 
 }  // namespace
 
 async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
-  WriteView view{.item = item,
-                 .line = line,
-                 .corrects = run.corrects,
-                 .configuration = run.declared.ref().key.name};
-  auto problem = co_await observe_write(run, view);
-  if (!problem && view.record.pending && view.is_once()) {
-    problem = co_await settle_answer(run.pass, view);
+  WriteView view{item, line, run.corrects, run.declared.ref().key.name};
+  CO_RETURN_IF_PROBLEM(co_await observe_write(run, view));
+  if (view.record.pending && view.is_once()) {
+    CO_RETURN_IF_PROBLEM(co_await settle_answer(run.pass, view));
   }
   // A manifest that chooses among a mount's SSH CAs changes the one that config/ca shows.
-  const bool chooses = view.mount_type == "ssh" &&
-                       run.owners.declares({Kind::Write, item.ns, view.mount + "/config/issuers"});
-  if (!problem && !chooses) {
-    problem = why_it_is_another_key(view);
+  if (view.mount_type != "ssh" ||
+      !run.owners.declares({Kind::Write, item.ns, view.mount + "/config/issuers"})) {
+    CO_RETURN_IF_PROBLEM(why_it_is_another_key(view));
   }
-  auto aliases = declared_aliases(item);
-  if (!problem && aliases) {
-    problem = co_await resolve_aliases(run, item, *aliases);
+  const auto taken = co_await claim_aliases(run, view);
+  if (taken && (!view.live || view.aliases.empty())) {
+    co_return *taken;
   }
-  if (problem) {
-    co_return std::move(*problem);
+  // A new revision resets what has changed, as if it had left the manifest.
+  if (const auto others = other_fields(view);
+      others && view.is_revised() && !view.is_unchanged_since_applied()) {
+    view.line.fields.merge(changed_fields(view.line.baseline, *others));
   }
-  const bool existed = view.live.has_value();
-  Outcome outcome = co_await sync_fields(run, view, line);
-  if (listed_item(item.name) && view.live) {
-    line.uuid = kube::text_at(*view.live, {"id"});
-  }
-  if (!outcome.good()) {
-    co_return outcome;
-  }
-  line.made = fingerprint_of(view);
-  problem = co_await sync_aliases(run, view, line, std::move(aliases), existed);
-  if (!problem) {
-    problem = co_await check_what_it_made(run, view);
-  }
-  co_return problem.value_or(view.lost_password.value_or(std::move(outcome)));
+  line.fields = view.line.fields;
+  const WriteView before = view;
+  Outcome outcome = co_await sync_all_of(run, view, line, taken);
+  co_return co_await watch_write(run, before, view, line, std::move(outcome));
 }
 
 }  // namespace baokeeper::management

@@ -30,6 +30,7 @@ inventory::Circumstances circumstances_of(const json::object& order) {
        "agent-registry/",
        "Vault 2.0 makes that mount by itself, and OpenBao has no use for it."},
       {Engines, std::string(api::kRecordsMount) + "/", ours},
+      {Engines, std::string(api::kRecordsKeyMount) + "/", ours},
       {AuthMethods, "auth/" + std::string(api::kLoginMount) + "/", ours},
       {AuthMethods, "auth/" + std::string(api::kDiscoveryMount) + "/", ours},
       {AuthMethods, "auth/" + std::string(api::kSiteMountPrefix) + "*", ours},

@@ -73,6 +73,28 @@ class Accesses(LiveStory):
         self.assert_cut_off(second)
         self.restore(snapshot, first)
 
+    def test_all_that_a_person_changes_is_reset_and_tokens_with_other_policies_end(self):
+        self.begin_with_secrets()
+        role, mount = f"auth/jwt-apps/role/{self.namespace}.shop", "sys/auth/jwt-apps/tune"
+        policy = "sys/policies/acl/" + self.ask("GET", role)["token_policies"][0]
+        settings = lambda: {path: {name: value for name, value in self.ask("GET", path).items() if name not in ("version", "modified")}
+                            for path in (role, policy, mount, "auth/jwt-apps/config")}
+        before = settings()
+        with world.without_operator():
+            self.ask("POST", "sys/policies/acl/wide", {"policy": 'path "secret/*" { capabilities = ["read"] }'})
+            self.ask("POST", role, {"role_type": "jwt", "token_policies": ["wide"]})
+            wide = self.logged_in()
+            self.assertEqual(wide.read("new")[0], 200)
+            self.ask("POST", role, {"role_type": "jwt", "token_bound_cidrs": ["192.0.2.0/24"], "expiration_leeway": "8760h", "token_type": "batch",
+                                    "bound_claims": {"a": "b"}, "token_no_default_policy": True, "claim_mappings": {"a": "b"}})
+            self.ask("POST", policy, {"policy": before[policy]["policy"], "cas_required": True, "cas": 1, "ttl": "1h"})
+            self.ask("POST", mount, {"max_lease_ttl": "1m", "default_lease_ttl": "1m", "token_type": "batch"})
+            self.ask("POST", "auth/jwt-apps/config", {**before["auth/jwt-apps/config"], "jwt_supported_algs": ["EdDSA"], "default_role": "other"})
+        until("the wide token to end", lambda: wide.read("new")[0] == 403, 30)
+        empty_alike = lambda all: {(path, name): value or None for path, one in all.items() for name, value in one.items() if value}
+        self.assertEqual(empty_alike(settings()), empty_alike(before))
+        self.assertEqual(self.logged_in().read("db"), (200, "db"))
+
     def make_it_earlier(self):
         """As a release left it whose policies had no UID in their names. Gives the policy's path."""
         role = f"auth/jwt-apps/role/{self.namespace}.shop"

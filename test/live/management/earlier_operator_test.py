@@ -22,9 +22,7 @@ from test.live.management.oidc_provider import SigningKey
 from test.live.management.shared_cluster import ADMIN, READER, ROOT_CA, SSH_CA, SharedCluster, main, write
 
 RELEASED = "e81d3bb5"  # the first release with OpenBaoConfigurations
-CLONE = STATE / f"operator-{RELEASED}"
 GIVEN = os.environ.get("BAOKEEPER_RELEASED_PROGRAMS")
-PROGRAMS = Path(GIVEN).resolve() if GIVEN else CLONE / "build/dev"
 
 PLAIN = [
     write("auth/approle/role/ci", {"policies": "reader", "secret_id_ttl": "10m", "period": "1h"}),
@@ -67,25 +65,28 @@ LDAP = [
 ANSWER_WAS_LOST = "auth/approle/role/Deploy/secret-id"
 
 
-def build_released():
+def build_released(commit):
     """Why it cannot be had, or nothing."""
+    clone = STATE / f"operator-{commit}"
     if GIVEN or sys.argv[-1] == "--inside":
         return ""
-    if not CLONE.exists():
-        subprocess.run(["git", "clone", "--quiet", "--no-checkout", ROOT, CLONE], check=True)
-    if subprocess.run(["git", "-C", CLONE, "checkout", "--quiet", RELEASED], check=False).returncode:
-        return f"this clone lacks commit {RELEASED}"
-    subprocess.run([CLONE / "dev/build", "--preset", "dev", "baokeeper"], check=True)
+    if not clone.exists():
+        subprocess.run(["git", "clone", "--quiet", "--no-checkout", ROOT, clone], check=True)
+    if subprocess.run(["git", "-C", clone, "checkout", "--quiet", commit], check=False).returncode:
+        return f"this clone lacks commit {commit}"
+    subprocess.run([clone / "dev/build", "--preset", "dev", "baokeeper"], check=True)
     return ""
 
 
-class EarlierOperator(SharedCluster):
+class AfterARelease(SharedCluster):
     audit = [{"path": "stdout", "type": "file", "fileOptions": {"filePath": "stdout"}}]
+    commit = RELEASED
 
     @contextlib.contextmanager
     def under_the_released_operator(self):
+        programs = Path(GIVEN).resolve() if GIVEN else STATE / f"operator-{self.commit}/build/dev"
         with world.without_operator(), tempfile.TemporaryDirectory() as logs:
-            with sandbox.operator(Path(logs), os.environ["KUBECONFIG"], PROGRAMS, api_address=API_ADDRESS):
+            with sandbox.operator(Path(logs), os.environ["KUBECONFIG"], programs, api_address=API_ADDRESS):
                 yield
 
     def with_passwords(self):
@@ -125,6 +126,8 @@ class EarlierOperator(SharedCluster):
         self.compare()
         self.assertEqual(self.writes_so_far(), before, self.configuration.describe())
 
+
+class EarlierOperator(AfterARelease):
     def test_a_broad_manifest_causes_no_write(self):
         self.use("auth/approle", "auth/kubernetes", "auth/jwt", "auth/userpass")
         self.use("pki", "ssh", "transit", "totp", "kv", "kv-v2", "database")
@@ -240,4 +243,4 @@ class OnTheNewerVersion(EarlierOperator):
 
 
 if __name__ == "__main__":
-    main(lacks=lambda: postgres.lacks() or build_released())
+    main(lacks=lambda: postgres.lacks() or build_released(RELEASED))

@@ -95,8 +95,7 @@ class LeftAlone(SharedCluster):
         ]
         self.declare(*({**one, "deletionPolicy": "Delete"} for one in holders), write(f"{self.database}/rotate-root/pg"))
         self.assertFalse(postgres.admits(postgres.USER, password))
-        self.apply()
-        self.compare()
+        self.declare(reason="SnapshotImpossible")
         for one in holders:
             self.assertTrue(self.read(one["path"]), f"{one['path']} is gone")
             self.assert_state(one["path"], "SnapshotImpossible")

@@ -91,8 +91,7 @@ class MadeOnce(SharedCluster):
         items = [root(), write("ssh/config/ca", SSH_CA), key]
         self.declare(*items)
         self.ask("POST", "transit/keys/k/rotate", {})
-        self.ask("POST", "transit/keys/k/config", {"min_decryption_version": 2})
-        self.compare()
+        self.declare(*items, write("transit/keys/k/config", {"min_decryption_version": 2}))
         self.assert_rests()
         snapshot = self.server.snapshot(self.token)
         self.declare()
@@ -106,7 +105,7 @@ class MadeOnce(SharedCluster):
             self.assertIn("another key", self.assert_state(item["path"], "Vanished"))
         self.assertEqual(self.secret("root"), certificate)
 
-        self.declare(key)
+        self.declare(key, write("transit/keys/k/config", {"min_decryption_version": 2}))
         self.ask("DELETE", "transit/keys/k")
         self.ask("POST", "transit/encrypt/k", {"plaintext": "YQ=="})
         self.compare()

@@ -125,10 +125,10 @@ class ReadBack(SharedCluster):
         self.use("transit")
         key = write("transit/keys/k")
         self.declare(key, write("transit/keys/k/config", {"exportable": True, "deletion_allowed": True}))
-        self.declare(key, write("transit/keys/k/config", {"deletion_allowed": True}), reason="ValueNotTaken")
+        self.declare(key, write("transit/keys/k/config", {"deletion_allowed": True}), reason="UndeclaredChange")
         self.assertTrue(self.read("transit/keys/k")["exportable"])
         self.compare()
-        self.assertIn("exportable", self.assert_state("transit/keys/k/config", "ValueNotTaken"))
+        self.assertIn("exportable", self.assert_state("transit/keys/k/config", "UndeclaredChange"))
 
     def test_a_kv_mount_whose_type_and_version_disagree_is_told(self):
         self.apply(mounts=[{"path": "secret", "type": "kv-v2", "options": {"version": "1"}}])

@@ -79,12 +79,13 @@ class References(SharedCluster):
         self.assertEqual([self.policies_of_a_member(group) for group in ("Everybody", "Admins")], [[], ["admin"]])
         self.wait_event("DriftCorrected", ADMINS)
 
-    def test_a_manifest_that_never_had_the_field_leaves_an_alias_and_one_that_drops_it_does_not(self):
+    def test_a_manifest_that_never_had_the_field_reports_an_alias_and_one_that_drops_it_deletes_it(self):
         login, group = self.jwt_login(), write(ADMINS, {"type": "external", "policies": ["admin"]})
         self.declare(*login, group)
         accessor = self.read("sys/auth")["jwt/"]["accessor"]
         self.ask("POST", "identity/group-alias", {"name": "Admins", "mount_accessor": accessor, "canonical_id": self.read(ADMINS)["id"]})
-        self.assert_rests()
+        self.compare()
+        self.assertIn("aliases", self.assert_state(ADMINS, "UndeclaredChange"))
         self.assertEqual(self.policies_of_a_member("Admins"), ["admin"])
         self.declare(*login, self.admins("Admins"))
         self.declare(*login, group)

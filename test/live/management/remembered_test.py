@@ -35,10 +35,10 @@ class Remembered(SharedCluster):
         self.declare(policies=[READER])
         self.assertEqual(self.raft_index(), before)
 
-    def test_a_setting_of_an_item_that_has_left_is_nobodys(self):
+    def test_a_setting_of_an_item_that_has_left_is_reported_and_not_reset(self):
         self.declare(mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
         self.declare()
-        self.declare(mounts=[{"path": "kv", "type": "kv"}])
+        self.declare(mounts=[{"path": "kv", "type": "kv"}], reason="UndeclaredChange")
         self.assertEqual(self.read("sys/mounts")["kv/"]["config"]["max_lease_ttl"], 3600)
 
     def test_report_does_not_undo_a_deletion_after_status_was_lost(self):

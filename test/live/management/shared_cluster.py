@@ -47,11 +47,15 @@ class SharedCluster(Witnessed):
     maxDiff = None
 
     @classmethod
+    def more_spec(cls) -> Json:
+        return {"audit": cls.audit} if cls.audit else {}
+
+    @classmethod
     def setUpClass(cls) -> None:
         cls.namespace = cls.namespace or f"live-{uuid.uuid4().hex[:6]}"
         installation.ensure_namespace(cls.namespace)
         cls.vault = Cluster(cls.namespace, "vault")
-        more = {"audit": cls.audit} if cls.audit else {}
+        more = cls.more_spec()
         cls.vault.create(1, version=cls.version, management={"enabled": True}, deletionPolicy="DeleteAll", **more)
         cls.addClassCleanup(cls.vault.wait_gone)
         cls.addClassCleanup(cls.vault.delete)
@@ -87,10 +91,13 @@ class SharedCluster(Witnessed):
     def apply(self, *writes: Json, **spec: Any) -> None:
         self.configuration.apply(**{"policies": self.policies, "mounts": self.mounts, "writes": list(writes), **spec})
 
-    def declare(self, *writes: Json, reason: str = "InSync", **spec: Any) -> None:
-        """Applies the manifest, and waits until Ready has that reason."""
+    def declare(self, *writes: Json, reason: str = "", **spec: Any) -> None:
+        """Applies the manifest, and waits until it is Ready, or until that condition has `reason`."""
         self.apply(*writes, **spec)
-        self.configuration.wait_reason(reason, PATIENCE_SECONDS)
+        if reason:
+            self.configuration.wait_reason(reason, PATIENCE_SECONDS)
+        else:
+            self.configuration.wait_ready(PATIENCE_SECONDS)
         self._remember_words()
 
     def compare(self) -> None:
@@ -126,7 +133,7 @@ class SharedCluster(Witnessed):
         found = self.configuration.get()
         items = {one["name"]: one for one in api.at(found, "status", "items", default=[])}
         self.assertEqual(api.at(items, name, "state"), state, f"{name}: {self.configuration.describe()}")
-        if state not in ("InSync", "Unverified"):
+        if state not in ("InSync", "Unverified", "LeftBehind"):
             self.assertEqual(accesses.readiness(found).get("status"), "False")
         return str(items[name].get("message", ""))
 

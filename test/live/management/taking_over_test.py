@@ -44,16 +44,17 @@ class TakingOver(SharedCluster):
         self.assert_state(ROLE, "Drifted")
         self.assertIsNone(self.read(ROLE))
 
-    def test_what_was_retained_keeps_its_fields_under_a_later_item(self):
+    def test_what_was_retained_keeps_its_fields_under_a_later_item_which_reports_them(self):
         self.use("auth/approle", "kv")
         first = [write(ROLE, {"token_num_uses": 5}), write("kv/app", {"a": "1"})]
         later = [write(ROLE, {"token_ttl": "1h"}), write("kv/app", {"b": "2"})]
         self.declare(*first)
         self.declare()
-        self.declare(*later)
+        self.declare(*later, reason="UndeclaredChange")
         self.configuration.remove()
         self.configuration = accesses.Configuration(self.vault, "another")
-        self.declare(write(ROLE, {"token_max_ttl": "2h"}), write("kv/app", {"c": "3"}))
+        self.declare(write(ROLE, {"token_max_ttl": "2h"}), write("kv/app", {"c": "3"}), reason="UndeclaredChange")
+        self.assertIn("token_num_uses, token_ttl", self.assert_state(ROLE, "UndeclaredChange"))
         self.assertEqual((self.read(ROLE)["token_num_uses"], self.read(ROLE)["token_ttl"]), (5, 3600))
         self.assertEqual(self.read("kv/app"), {"a": "1", "b": "2", "c": "3"})
 

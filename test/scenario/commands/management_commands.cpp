@@ -183,7 +183,8 @@ std::string changes_sent(World& world, std::istringstream&) {
     const sim::BaoCall& call = journal[at];
     const bool of_others = call.path.ends_with("/login") || call.path.starts_with("auth/token/") ||
                            call.path.starts_with("sys/storage/");
-    if (call.mutating && !of_others && !call.path.starts_with(api::kRecordsMount)) {
+    if (call.mutating && !of_others && !call.path.starts_with(api::kRecordsMount) &&
+        call.path.find(api::kRecordsKeyMount) == std::string::npos) {
       text += fmt::format("{} {} {}\n", call.verb, call.path, call.status);
     }
   }

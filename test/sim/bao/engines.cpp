@@ -40,6 +40,7 @@ constexpr Engine kEngines[] = {
      "role/*",
      "role_type user_claim bound_subject @bound_audiences @token_policies %token_ttl",
      Habit::AsStored},
+    {"jwt", "config", "@jwt_validation_pubkeys bound_issuer default_role", Habit::AsStored},
     {"kubernetes",
      "config",
      "kubernetes_host kubernetes_ca_cert token_reviewer_jwt",

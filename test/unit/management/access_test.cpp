@@ -1,6 +1,5 @@
 // What a tenant's OpenBaoAccess becomes, without the CRD's validation in front of it.
 #include "../../../src/management/access/decide_access.hpp"
-#include "../../../src/management/access/decide_policy_name.hpp"
 
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/resources/management.hpp"

@@ -1,7 +1,6 @@
 // The four rules of a comparison, each with the smallest write that shows it.
-#include "../../../src/management/configuration/decide_body.hpp"
-#include "../../../src/management/configuration/decide_fields.hpp"
-#include "../../../src/management/configuration/decide_policy.hpp"
+#include "../../../src/management/configuration/decide_drift.hpp"
+#include "../../../src/management/configuration/decide_write.hpp"
 
 #include <gtest/gtest.h>
 
@@ -39,12 +38,19 @@ struct Compared {
     return step;
   }
 
+  Outcome watched() const {
+    return with_other_fields(
+        in_sync(), view.item, view.line.baseline, other_fields(view).value_or(OtherFields()));
+  }
+
   /// OpenBao accepts the request, and then shows `live`.
   Compared& send(std::string_view live) {
     EXPECT_TRUE(decide().sends);
-    const kube::Object before = view.live.value_or(kube::Object());
+    const auto before = other_fields(view);
     view.live = object_of(live);
-    view.record = Record::from_json(record_after(view, step, before).to_json());
+    view.line.baseline = next_baseline(
+        view.line.baseline, before, other_fields(view).value_or(OtherFields()), false);
+    view.record = Record::from_json(record_after(view, step).to_json("key"), "key");
     view.line.applied = view.item.digest;
     view.line.fields.clear();
     for (const auto& field : view.fields) {
@@ -103,7 +109,53 @@ TEST(ReadBack, AResetThatOpenBaoIgnoresIsToldAndNotRepeated) {
   key.declare(R"({"exportable": true})").send(R"({"exportable": true})");
   key.declare("{}").send(R"({"exportable": true})");
   EXPECT_FALSE(key.decide().sends);
-  EXPECT_EQ(key.step.outcome.reason, "ValueNotTaken");
+  EXPECT_EQ(key.watched().reason, "UndeclaredChange");
+}
+
+TEST(OtherFields, AChangeIsReportedAlsoAfterTheOperatorsNextWrite) {
+  Compared role("approle", "auth/m/role/a", kRole);
+  role.declare(R"({"note": "a"})").send(R"({"note": "a", "token_policies": [], "token_ttl": 60})");
+  EXPECT_EQ(role.watched().reason, "InSync") << "OpenBao has chosen that TTL";
+  role.shows(R"({"note": "a", "token_policies": ["admin"], "token_ttl": 60})");
+  role.declare(R"({"note": "b"})")
+      .send(R"({"note": "b", "token_policies": ["admin"], "token_ttl": 60})");
+  EXPECT_EQ(
+      changed_fields(role.view.line.baseline, other_fields(role.view).value_or(OtherFields())),
+      std::set<std::string>{"token_policies"});
+  EXPECT_EQ(role.declare(R"({"note": "b", "policies": "admin"})").watched().reason, "InSync");
+}
+
+TEST(OtherFields, AFieldOfANewerServerIsNoChangeWhileItHasItsDefault) {
+  Compared role("approle", "auth/m/role/a", kRole);
+  role.declare("{}").send(R"({"note": ""})");
+  role.view.endpoint.fields["strict"] = object_of(R"({"type": "boolean", "default": true})");
+  EXPECT_EQ(role.shows(R"({"strict": true})").watched().reason, "InSync");
+  EXPECT_EQ(role.shows(R"({"strict": false})").watched().reason, "UndeclaredChange");
+}
+
+TEST(OtherFields, TheBaselineOfASecretSaysOnlyThatThereIsOne) {
+  const auto baseline = [](std::string_view live) {
+    Compared config("plugin", "m/config", R"({"api_token": {"type": "string"}})");
+    return config.declare("{}").send(live).view.line.baseline;
+  };
+  EXPECT_EQ(baseline(R"({"api_token": "hunter2"})"), baseline(R"({"api_token": "another"})"));
+  EXPECT_NE(baseline(R"({"api_token": "hunter2"})"), baseline(R"({"api_token": ""})"));
+}
+
+TEST(Records, OneOfAnEarlierReleaseGetsTheKeyWithoutItsValues) {
+  const Place user{Kind::Write, "", "auth/userpass/users/bob"};
+  const std::string plain = Record().hash_of(user, "password", "hunter2");
+  const kube::Object earlier{{"exists", true},
+                             {"sent", kube::Object{{"password", plain}}},
+                             {"used", kube::json::array{kube::json::value(plain)}},
+                             {"stuck", kube::Object()}};
+  const kube::Object stored = Record::from_json(earlier, "key").to_json("key");
+  EXPECT_EQ(kube::json::serialize(stored).find(plain), std::string::npos);
+  const Record record = Record::from_json(stored, "key");
+  EXPECT_TRUE(has_hash(record.sent, "password", record.hash_of(user, "password", "hunter2")));
+  EXPECT_TRUE(record.used.contains(record.hash_of(user, "password", "hunter2")));
+  EXPECT_EQ(record.to_json("key"), stored);
+  EXPECT_FALSE(Record::from_json(stored, "another key").exists);
 }
 
 TEST(ReadBack, AKeyThatIsGoneIsToldAndNotMadeAgain) {

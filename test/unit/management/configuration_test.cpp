@@ -1,6 +1,4 @@
 // The decisions about items that no story reaches: odd spellings, and moments between two requests.
-#include "../../../src/management/configuration/decide_fields.hpp"
-#include "../../../src/management/configuration/decide_removal.hpp"
 #include "../../../src/management/configuration/decide_write.hpp"
 #include "../../../src/management/decide_values.hpp"
 

@@ -1,8 +1,5 @@
 // Names in the place of IDs: their spellings, references, aliases, and who declares an item.
-#include "../../../src/management/configuration/names/decide_aliases.hpp"
-#include "../../../src/management/configuration/names/decide_names.hpp"
-#include "../../../src/management/configuration/names/decide_owners.hpp"
-#include "../../../src/management/configuration/names/decide_references.hpp"
+#include "../../../src/management/configuration/names/names.hpp"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>

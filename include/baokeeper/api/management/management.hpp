@@ -19,6 +19,8 @@ inline constexpr std::string_view kAccessPolicyPrefix = "openbao-access.";
 /// The KV mount in which the operator records what it has sent. A snapshot has it too, so that the
 /// records fit the data after a restore.
 inline constexpr std::string_view kRecordsMount = "openbao-operator-records";
+/// The transit mount with the key of the records' hashes. No read shows that key.
+inline constexpr std::string_view kRecordsKeyMount = "openbao-operator-key";
 inline constexpr std::string_view kManagementRole = "openbao-configuration";
 
 /// Keys of the ConfigMap beside an OpenBaoAccess, besides `address` and `ca.crt`.

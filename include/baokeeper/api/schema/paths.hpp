@@ -2467,9 +2467,11 @@ struct ItemStatus : Block {
   List fields;
   Text revision;
   List reported;
+  Block baseline;
   Text uuid;
   Text made;
   Text deletionPolicy;
+  Text leftAt;
   Text snapshotRequestedAt;
 };
 extern const ItemStatus kItemStatus;

@@ -2,16 +2,9 @@
 // is: a dry run of the Secret's write, the pending record, the request, the Secret, the record.
 // Wherever the operator ends in between, the next one either finds the value or says that it is
 // lost.
-#include "../decide_spelling.hpp"
 #include "../writes.hpp"
-#include "kept_secret.hpp"
 
 #include "baokeeper/pki/certificate.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
-#include <algorithm>
 
 namespace baokeeper::management {
 namespace {
@@ -40,8 +33,9 @@ std::optional<HeldAnswer> answer_in(const KeptSecret& secret,
                                     const Mark& own) {
   std::optional<HeldAnswer> found;
   for (const std::string& key : answer_keys(view)) {
-    if (const Mark mark = secret.mark(key);
-        mark.by == own.by && mark.revision == own.revision && !secret.value(key).empty()) {
+    if (const Mark mark = secret.mark(key); mark.by == own.by && mark.revision == own.revision &&
+                                            !secret.value(key).empty() &&
+                                            (mark.made.empty() || mark.made != view.record.ended)) {
       found = found ? found : HeldAnswer{.revision = own.revision.value_or(""), .made = mark.made};
       found->values[key] = secret.value(key);
     }
@@ -50,7 +44,7 @@ std::optional<HeldAnswer> answer_in(const KeptSecret& secret,
 }
 
 /// All that can be read again at any time.
-async::Task<Result<kube::Object>> read_shown_values(Pass& pass, const WriteView& view) {
+Answer read_shown_values(Pass& pass, const WriteView& view) {
   kube::Object shown = view.live ? secret_in(view, *view.live) : kube::Object();
   const std::vector<std::string> keys = answer_keys(view);
   if (view.traits.role_id_at.empty() || std::ranges::count(keys, kRoleId) == 0) {
@@ -91,21 +85,18 @@ std::optional<Outcome> why_it_is_lost(const WriteView& view,
                                       const kube::Object& shown,
                                       api::WallTime now) {
   if (!view.is_once()) {
-    return Outcome{
-        "ItemInvalid",
-        fmt::format("toSecret.keys: OpenBao shows no {} here. It shows {}.",
-                    key,
-                    view.traits.kv_version != 0 ? "other keys"
-                                                : fmt::to_string(fmt::join(keys_of(shown), ", ")))};
+    return told("ItemInvalid",
+                "toSecret.keys: OpenBao shows no {} here. It shows {}.",
+                key,
+                view.traits.kv_version != 0 ? "other keys"
+                                            : fmt::to_string(fmt::join(keys_of(shown), ", ")));
   }
   if (!view.record.delivered.contains(key)) {
-    return Outcome{
-        "ValueLost",
-        fmt::format("toSecret.keys: no answer with {} has reached the Secret, and OpenBao "
-                    "does not show it. See Event WriteWarning if there is one, correct the key, or "
-                    "give the item a new revision "
-                    "to make another.",
-                    key)};
+    return told("ValueLost",
+                "toSecret.keys: no answer with {} has reached the Secret, and OpenBao does not "
+                "show it. See Event WriteWarning if there is one, correct the key, or give the "
+                "item a new revision to make another.",
+                key);
   }
   const std::string value = secret.value(key);
   if (has_hash(view.record.delivered, key, view.hash_of(key, kube::json::string(value)))) {
@@ -113,17 +104,16 @@ std::optional<Outcome> why_it_is_lost(const WriteView& view,
     if (!certificate || certificate->not_after > now) {
       return std::nullopt;
     }
-    return Outcome{"Vanished",
-                   fmt::format("The certificate in Secret {} has expired. Give the item a new "
-                               "revision to make another.",
-                               secret.name)};
+    return told(
+        "Vanished",
+        "The certificate in Secret {} has expired. Give the item a new revision to make another.",
+        secret.name);
   }
-  return Outcome{
-      "ValueLost",
-      fmt::format("Secret {} does not have the {} that OpenBao gave once. Put it there, or "
-                  "give the item a new revision to make another.",
-                  secret.name,
-                  key)};
+  return told("ValueLost",
+              "Secret {} does not have the {} that OpenBao gave once. Put it there, or give the "
+              "item a new revision to make another.",
+              secret.name,
+              key);
 }
 
 }  // namespace
@@ -139,12 +129,11 @@ Problem prepare_answer(Pass& pass, const WriteView& view) {
   }
   const Mark mark = mark_for(pass, view, std::string(view.revision()), {});
   if (answer_in(*secret, view, mark)) {
-    co_return Outcome{
+    co_return told(
         "Vanished",
-        fmt::format("Secret {} has an answer to this request, and OpenBao has no record "
-                    "of it, as after a restore. Give the item a new revision to make "
-                    "another, which replaces it.",
-                    secret->name)};
+        "Secret {} has an answer to this request, and OpenBao has no record of it, as after a "
+        "restore. Give the item a new revision to make another, which replaces it.",
+        secret->name);
   }
   kube::Object values;
   for (const std::string& key : keys) {
@@ -152,9 +141,7 @@ Problem prepare_answer(Pass& pass, const WriteView& view) {
       values[key] = "dry run";
     }
   }
-  if (auto foreign = why_not_ours(*secret, keys_of(values), mark)) {
-    co_return foreign;
-  }
+  CO_RETURN_IF_PROBLEM(why_not_ours(*secret, keys_of(values), mark));
   co_return co_await keep_values(pass, *secret, std::move(values), mark, true);
 }
 
@@ -197,11 +184,11 @@ Problem settle_answer(Pass& pass, WriteView& view) {
       }
     }
     if (problem) {
-      co_return held ? Outcome{"SecretRefused",
-                               problem->message +
-                                   " The operator has OpenBao's answer only in "
-                                   "memory, and tries again."}
-                     : problem;
+      co_return held
+          ? Outcome{"SecretRefused",
+                    problem->message +
+                        " The operator has OpenBao's answer only in memory, and tries again."}
+          : problem;
     }
   }
   // There was no such CA before the request, so the one that is there now is its effect.
@@ -221,11 +208,9 @@ Problem settle_answer(Pass& pass, WriteView& view) {
   if (done) {
     view.live = after.live;
     view.endpoint.readable = after.endpoint.readable;
-    done = co_await store_record(pass, view, record_after(after, {.record = after.record}, {}));
+    done = co_await store_record(pass, view, record_after(after, {.record = after.record}));
   }
-  if (!done) {
-    co_return refused_by_openbao("write its record", done.error());
-  }
+  CO_REFUSE_IF_ERROR(done, "write its record");
   pass.memory.held_answers.erase(endpoint);
   co_return std::nullopt;
 }
@@ -237,16 +222,12 @@ Problem sync_secret(Comparison& run, const WriteView& view) {
     co_return std::nullopt;
   }
   const auto shown = co_await read_shown_values(pass, view);
-  if (!shown) {
-    co_return refused_by_openbao("read the role's ID", shown.error());
-  }
+  CO_REFUSE_IF_ERROR(shown, "read the role's ID");
   auto secret = co_await read_kept_secret(pass, secret_name(view));
   if (kube::Object found = secret ? values_put_back(view, *secret, *shown) : kube::Object();
       !found.empty()) {
     const Mark own = mark_for(pass, view, view.record.revision, view.record.made);
-    if (auto problem = co_await keep_values(pass, *secret, std::move(found), own, false)) {
-      co_return problem;
-    }
+    CO_RETURN_IF_PROBLEM(co_await keep_values(pass, *secret, std::move(found), own, false));
     secret = co_await read_kept_secret(pass, secret_name(view));
   }
   if (!secret) {
@@ -264,8 +245,7 @@ Problem sync_secret(Comparison& run, const WriteView& view) {
   for (const std::string& key : keys) {
     const Mark has = secret->mark(key);
     if (!values.contains(key)) {
-      lost =
-          lost ? lost : why_it_is_lost(view, *secret, key, *shown, pass.services.clock.wall_now());
+      lost = lost ? lost : why_it_is_lost(view, *secret, key, *shown, pass.wall_now());
     } else if (secret->value(key) != kube::text_at(values, {key})) {
       overwritten.push_back(key);
       outdated[key] = values.at(key);

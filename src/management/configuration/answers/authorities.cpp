@@ -1,13 +1,7 @@
 // Finds the issuer of a declared CA, and makes an intermediate CA. Each step of that looks first,
 // so a new operator goes on where the last one ended, with the same key.
 #include "../../decide_values.hpp"
-#include "../decide_fields.hpp"
 #include "../writes.hpp"
-#include "decide_authority.hpp"
-
-#include <fmt/format.h>
-
-#include <algorithm>
 
 namespace baokeeper::management {
 namespace {
@@ -55,8 +49,7 @@ async::Task<Result<std::string>> certify_key(Comparison& run,
                           signing_request(view, kube::text_at(*request, {"data", "csr"})));
     CO_RETURN_IF_ERROR(answer);
     tell_warnings(run, view, *answer);
-    kube::Object chain;
-    chain["certificate"] = signed_chain(*answer);
+    kube::Object chain{{"certificate", signed_chain(*answer)}};
     const auto imported = co_await pass.write(mount + "/intermediate/set-signed", std::move(chain));
     CO_RETURN_IF_ERROR(imported);
     issuers = co_await pass.list_details(mount + "/issuers");
@@ -70,14 +63,14 @@ async::Task<Result<std::string>> certify_key(Comparison& run,
   co_return id;
 }
 
-async::Task<Result<Done>> rename_issuer(Pass& pass, std::string path, std::string name) {
+Effect rename_issuer(Pass& pass, std::string path, std::string name) {
   const auto shown = co_await pass.read(path);
   CO_RETURN_IF_ERROR(shown);
   co_return co_await pass.write(path, renamed_issuer(*shown, name));
 }
 
 /// Roles name their issuer or take the default, so both pass from the former issuer to the new one.
-async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, std::string id) {
+Effect put_into_service(Pass& pass, const WriteView& view, std::string id) {
   const std::string mount = view.item.root() + view.mount;
   const std::string name(kube::text_at(view.fields, {"issuer_name"}));
   const std::string& former = view.record.replaced;
@@ -97,8 +90,7 @@ async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, st
   const bool is_first = former.empty() && !is_further_authority(view);
   const bool is_default = is_first || current.empty() || current == former;
   if (done && is_default && !kube::flag_at(*issuers, {"key_info", id, "is_default"})) {
-    kube::Object body;
-    body["default"] = id;
+    kube::Object body{{"default", id}};
     done = co_await pass.write(mount + "/config/issuers", std::move(body));
   }
   co_return done;
@@ -106,7 +98,7 @@ async::Task<Result<Done>> put_into_service(Pass& pass, const WriteView& view, st
 
 }  // namespace
 
-async::Task<Result<Done>> read_issuer(Pass& pass, WriteView& view) {
+Effect read_issuer(Pass& pass, WriteView& view) {
   // A rotation adds an issuer to those that are there, so only its own answer tells which.
   view.endpoint.readable =
       !view.item.name.starts_with(view.mount + "/root/rotate/") || !view.record.made.empty();
@@ -124,7 +116,7 @@ async::Task<Result<Done>> read_issuer(Pass& pass, WriteView& view) {
   co_return Done{};
 }
 
-async::Task<Result<Done>> read_imported_issuer(Pass& pass, WriteView& view) {
+Effect read_imported_issuer(Pass& pass, WriteView& view) {
   // A bundle may also have only a key, which no issuer shows.
   view.endpoint.readable = !serial_of({{"certificate", imported_text(view)}}).empty();
   const std::string mount = view.item.root() + view.mount;
@@ -141,6 +133,9 @@ async::Task<Result<Done>> read_imported_issuer(Pass& pass, WriteView& view) {
 }
 
 Problem check_signer(Comparison& run, const WriteView& view) {
+  if (signer_of(view).empty()) {
+    co_return std::nullopt;
+  }
   kube::json::value id = kube::json::string(Reference{false, signing_issuer(view), true}.text());
   if (auto missing = co_await resolve_references(run, view.item, id)) {
     if (missing->reason != "RefusedByOpenBao") {
@@ -151,14 +146,12 @@ Problem check_signer(Comparison& run, const WriteView& view) {
     co_return missing;
   }
   const auto document = co_await run.pass.schema(signer_of(view) + "/root/sign-intermediate");
-  if (!document) {
-    co_return refused_by_openbao("read the schema", document.error());
-  }
+  CO_REFUSE_IF_ERROR(document, "read the schema");
   kube::Object signing = view.signing;  // OpenBao ignores the same fields
   co_return run.check_fields(Endpoint(*document), signing, "signedBy.data");
 }
 
-async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, kube::Object body) {
+Effect make_intermediate(Comparison& run, WriteView& view, kube::Object body) {
   const auto signer = co_await run.pass.read(signing_issuer(view));
   CO_RETURN_IF_ERROR(signer);
   const auto id = co_await certify_key(run, view, std::move(body));
@@ -175,10 +168,7 @@ async::Task<Result<Done>> make_intermediate(Comparison& run, WriteView& view, ku
   co_return co_await read_live(run.pass, view);
 }
 
-async::Task<Result<Done>> delete_authorities(Pass& pass,
-                                             Place item,
-                                             std::string mount,
-                                             Record record) {
+Effect delete_authorities(Pass& pass, Place item, std::string mount, Record record) {
   mount = item.root() + mount;
   auto issuers = co_await pass.list_details(mount + "/issuers");
   CO_RETURN_IF_ERROR(issuers);
@@ -193,7 +183,7 @@ async::Task<Result<Done>> delete_authorities(Pass& pass,
     }
   }
   // Once an issuer is gone, only the record tells a new operator which key it had.
-  auto done = co_await pass.write(record_path(item.key()), record.to_json());
+  auto done = co_await write_record(pass, item.key(), record);
   CO_RETURN_IF_ERROR(done);
   for (const std::string& id : ids) {
     done = co_await pass.remove(fmt::format("{}/issuer/{}", mount, id));
@@ -221,7 +211,7 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   if (!view.live) {
     co_return std::nullopt;
   }
-  if (is_renewal(view, view.record) && !view.record.made.empty()) {
+  if (awaits_its_name(view, view.record) && !view.record.made.empty()) {
     Record record = view.record;
     record.replaced.clear();
     auto done = co_await put_into_service(
@@ -229,33 +219,24 @@ Problem check_issuer(Pass& pass, WriteView& view) {
     if (done) {
       done = co_await store_record(pass, view, std::move(record));
     }
-    if (!done) {
-      co_return refused_by_openbao("make the new issuer the default", done.error());
-    }
+    CO_REFUSE_IF_ERROR(done, "make the new issuer the default");
   }
-  if (auto cannot = why_it_cannot_issue(*view.live, pass.services.clock.wall_now())) {
-    co_return cannot;
-  }
+  CO_RETURN_IF_PROBLEM(why_it_cannot_issue(*view.live, pass.wall_now()));
   if (view.record.signer.empty() || signer_of(view).empty()) {
     co_return std::nullopt;
   }
   const auto signers = co_await pass.list_details(signer_of(view) + "/issuers");
-  if (!signers) {
-    co_return refused_by_openbao("list the issuers of " + signer_of(view), signers.error());
-  }
+  CO_REFUSE_IF_ERROR(signers, "list the issuers of " + signer_of(view));
   const auto is_same = co_await is_still_signer(pass, view, *signers);
-  if (!is_same) {
-    co_return refused_by_openbao("read " + signing_issuer(view), is_same.error());
-  }
+  CO_REFUSE_IF_ERROR(is_same, "read " + signing_issuer(view));
   // A root that was taken offline is no trouble. One that was replaced is: clients trust the new
   // one.
   if (!signers->empty() && !*is_same) {
-    co_return Outcome{
+    co_return told(
         "Vanished",
-        fmt::format("Mount {} signs with another CA than the one that signed this. Give "
-                    "the item a new revision to have it signed again, or name the former "
-                    "CA in signedBy.data.issuer_ref.",
-                    signer_of(view))};
+        "Mount {} signs with another CA than the one that signed this. Give the item a new "
+        "revision to have it signed again, or name the former CA in signedBy.data.issuer_ref.",
+        signer_of(view));
   }
   // The mount that issues does not hear that its signer has revoked it.
   const std::string serial = serial_of(*view.live);
@@ -268,7 +249,33 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   }
   kube::Object issuer = *view.live;
   issuer["revoked"] = entry && kube::number_at(*entry, {"revocation_time"}) != 0;
-  co_return why_it_cannot_issue(issuer, pass.services.clock.wall_now());
+  co_return why_it_cannot_issue(issuer, pass.wall_now());
+}
+
+Problem check_imported_issuer(Comparison& run, const WriteView& view, bool is_new) {
+  if (brings_key(view)) {
+    co_return why_it_cannot_issue(*view.live, run.pass.wall_now());
+  }
+  const auto former = co_await run.pass.read(view.item.root() + view.mount + "/issuer/default");
+  // A mount answers 500 where it has no default.
+  if (!former || !is_longer_for_same_key(*view.live, *former) ||
+      run.owners.declares({Kind::Write, view.item.ns, view.mount + "/config/issuers"})) {
+    co_return std::nullopt;
+  }
+  const std::string id(kube::text_at(*view.live, {"issuer_id"}));
+  if (!is_new) {
+    co_return told("Unverified",
+                   "The mount still issues with a certificate of this key that ends sooner. Run "
+                   "bao write {}/config/issuers default={}.",
+                   view.mount,
+                   id);
+  }
+  WriteView renewal = view;
+  renewal.fields["issuer_name"] = kube::at(*former, {"issuer_name"});
+  renewal.record.replaced = kube::text_at(*former, {"issuer_id"});
+  const auto done = co_await put_into_service(run.pass, renewal, id);
+  CO_REFUSE_IF_ERROR(done, "make the new issuer the default");
+  co_return std::nullopt;
 }
 
 void tell_warnings(const Comparison& run, const WriteView& view, const kube::Object& answer) {
@@ -277,7 +284,7 @@ void tell_warnings(const Comparison& run, const WriteView& view, const kube::Obj
     if (warning.find("TTL") != std::string::npos ||
         (!view.traits.only_in_answer.empty() && kube::object_at(answer, {"data"}).empty() &&
          view.traits.makes == Makes::Other)) {
-      run.event(true, "WriteWarning", view.item, "OpenBao says: " + without_secrets(warning, view));
+      run.event(view.item, {"WriteWarning", "OpenBao says: " + without_secrets(warning, view)});
     }
   }
 }

@@ -1,16 +1,13 @@
-#include "decide_authority.hpp"
-
+// A CA of a PKI mount: which issuer is the item's, whether it can issue, and the requests that make
+// an intermediate CA. Pure.
 #include "../../decide_values.hpp"
-#include "../names/decide_names.hpp"
+#include "../names/names.hpp"
+#include "answers.hpp"
 
-#include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/pki/certificate.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -96,11 +93,20 @@ bool is_renewal(const WriteView& view, const Record& record) {
   return is_authority(view.traits) && !record.replaced.empty();
 }
 
+bool awaits_its_name(const WriteView& view, const Record& record) {
+  return is_renewal(view, record) ||
+         (view.traits.makes == Makes::IntermediateCa && !record.made.empty() && view.live &&
+          !is_zero(kube::at(view.fields, {"issuer_name"})) &&
+          is_zero(kube::at(*view.live, {"issuer_name"})));
+}
+
 std::string issuer_with_key(const kube::Object& list,
                             std::string_view key_id,
                             std::string_view except) {
-  for (const std::string& id : words_of(kube::at(list, {"keys"}))) {
-    if (id != except && kube::text_at(list, {"key_info", id, "key_id"}) == key_id) {
+  std::vector<std::string> ids = words_of(kube::at(list, {"keys"}));
+  ids.insert(ids.begin(), issuer_named(list, "default"));
+  for (const std::string& id : ids) {
+    if (!id.empty() && id != except && kube::text_at(list, {"key_info", id, "key_id"}) == key_id) {
       return id;
     }
   }
@@ -215,10 +221,17 @@ bool is_signed_by(const kube::Object& issuer, const kube::Object& signer) {
   return own && above && own->issuer == above->subject && own->issuer_key_id == above->key_id;
 }
 
+bool is_longer_for_same_key(const kube::Object& issuer, const kube::Object& other) {
+  const auto own = pki::parse_certificate(kube::text_at(issuer, {"certificate"}));
+  const auto former = pki::parse_certificate(kube::text_at(other, {"certificate"}));
+  return own && former && own->not_after > former->not_after &&
+         kube::at(issuer, {"key_id"}) == kube::at(other, {"key_id"}) &&
+         !is_zero(kube::at(issuer, {"key_id"}));
+}
+
 std::optional<Outcome> why_it_cannot_issue(const kube::Object& issuer, api::WallTime now) {
   const auto cannot = [](std::string_view why) {
-    return Outcome{"CannotIssue",
-                   fmt::format("The CA {}. Give the item a new revision to make another.", why)};
+    return told("CannotIssue", "The CA {}. Give the item a new revision to make another.", why);
   };
   if (kube::text_at(issuer, {"key_id"}).empty()) {
     return cannot("has no key");
@@ -233,10 +246,10 @@ std::optional<Outcome> why_it_cannot_issue(const kube::Object& issuer, api::Wall
   const auto chain = words_of(kube::at(issuer, {"ca_chain"}));
   if (const auto above = pki::parse_certificate(chain.size() > 1 ? chain[1] : "");
       above && above->not_after <= now) {
-    return Outcome{"CannotIssue",
-                   fmt::format("The CA that signed it expired at {}. Renew that one, and then give "
-                               "this item a new revision.",
-                               format_rfc3339(above->not_after))};
+    return told("CannotIssue",
+                "The CA that signed it expired at {}. Renew that one, and then give this item a "
+                "new revision.",
+                format_rfc3339(above->not_after));
   }
   if (kube::text_at(issuer, {"usage"}).find("issuing-certificates") == std::string_view::npos) {
     return Outcome{

@@ -1,15 +1,13 @@
-#include "decide_secret.hpp"
-
+// A Secret that gets values from OpenBao. An annotation says which item wrote each key, so that
+// nothing else is ever overwritten, and so that a crash right after the Secret's write loses
+// nothing. The Secret has no owner: it may hold the only copy of a key. Pure.
 #include "../../decide_values.hpp"
-#include "../decide_fields.hpp"
-#include "../names/decide_names.hpp"
+#include "../names/names.hpp"
+#include "answers.hpp"
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/base64.hpp"
-
-#include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -74,17 +72,17 @@ std::optional<Outcome> why_not_ours(const KeptSecret& secret,
                                     const std::vector<std::string>& keys,
                                     const Mark& mark) {
   if (belongs_to_another(secret)) {
-    return Outcome{"SecretRefused",
-                   fmt::format("Secret {} belongs to a cluster or to a controller. Name another.",
-                               secret.name)};
+    return told("SecretRefused",
+                "Secret {} belongs to a cluster or to a controller. Name another.",
+                secret.name);
   }
   for (const std::string& key : keys) {
     if (!secret.value(key).empty() && secret.mark(key).by != mark.by) {
-      return Outcome{"SecretRefused",
-                     fmt::format("Secret {} has a value under key {} that this item has not "
-                                 "written. Name another Secret, or remove that key.",
-                                 secret.name,
-                                 key)};
+      return told("SecretRefused",
+                  "Secret {} has a value under key {} that this item has not written. Name another "
+                  "Secret, or remove that key.",
+                  secret.name,
+                  key);
     }
   }
   return std::nullopt;
@@ -166,11 +164,10 @@ std::optional<Outcome> why_source_is_invalid(std::string_view field,
                                              std::string_view key) {
   if (secret.empty() || key.empty() || secret.find_first_of("/?%#") != std::string::npos ||
       secret.starts_with('.')) {
-    return Outcome{
+    return told(
         "ItemInvalid",
-        fmt::format("dataFrom.{}: write secretKeyRef with the name and a key of a Secret "
-                    "of this namespace.",
-                    field)};
+        "dataFrom.{}: write secretKeyRef with the name and a key of a Secret of this namespace.",
+        field);
   }
   return std::nullopt;
 }
@@ -191,39 +188,35 @@ PasswordStep decide_password(const WriteView& view,
                         (view.line.fields.contains(field) && !record.sent.contains(field));
   const bool is_asked_for = view.is_revised() && !view.is_unchanged_since_applied();
   if (was_made && !record.pending && !is_asked_for && (value.empty() || home.secret.empty())) {
-    return {
-        .problem = home.secret.empty()
-                       ? Outcome{"Vanished",
-                                 fmt::format("The secret no longer has the generated {}. Restore "
-                                             "it, or give the item a new revision for another.",
-                                             field)}
-                       : Outcome{"ValueLost",
-                                 fmt::format("Secret {} does not have the generated {}. Put it "
-                                             "there, or give the item a new revision for another.",
-                                             home.secret,
-                                             home.key)},
-        .is_lost = true};
+    return {.problem = home.secret.empty()
+                           ? told("Vanished",
+                                  "The secret no longer has the generated {}. Restore it, or give "
+                                  "the item a new revision for another.",
+                                  field)
+                           : told("ValueLost",
+                                  "Secret {} does not have the generated {}. Put it there, or give "
+                                  "the item a new revision for another.",
+                                  home.secret,
+                                  home.key),
+            .is_lost = true};
   }
   if (value.empty() && view.live && is_password(field) &&
       view.traits.passwords == Passwords::Kept && !record.sent.contains(field) &&
       view.revision().empty() && view.corrects) {
-    return {.problem =
-                Outcome{"ValueMissing",
-                        fmt::format("dataFrom.{}: OpenBao has this account already, with a "
-                                    "password of its own. Give the item a revision to replace "
-                                    "it with a generated one.",
-                                    field)}};
+    return {.problem = told("ValueMissing",
+                            "dataFrom.{}: OpenBao has this account already, with a password of its "
+                            "own. Give the item a revision to replace it with a generated one.",
+                            field)};
   }
   if (!may_overwrite(view.item, view.line, view.corrects, view.live || !view.endpoint.readable)) {
     return {.problem = drifted(fmt::format("would get a generated {}", field))};
   }
   if (view.is_once() &&
       (record.exists ? !view.is_revised() && !record.pending : view.live.has_value())) {
-    return {.problem =
-                Outcome{"ItemInvalid",
-                        fmt::format("dataFrom.{}: OpenBao has this item already, so with once "
-                                    "it would not get the generated value. Remove once.",
-                                    field)}};
+    return {.problem = told("ItemInvalid",
+                            "dataFrom.{}: OpenBao has this item already, so with once it would not "
+                            "get the generated value. Remove once.",
+                            field)};
   }
   return {.generates = true};
 }

@@ -1,119 +1,115 @@
-// Gives a group or an entity the aliases that its item declares, and reads them back.
+// Gives a group or an entity the aliases that its item declares, and reads them back. An alias says
+// who somebody is, and whoever has it may be disabled or have an MFA key. So it is never taken from
+// a group or entity that is not this manifest's.
 #include "../writes.hpp"
-#include "decide_aliases.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
 
-/// An alias that another group or entity has is moved here, because the manifest names it. Report
-/// leaves it: the entity of a person's first login may have got policies or an MFA key since.
-Problem look_for_holder(Comparison& run, const WriteView& view, AliasRequest& request) {
-  const std::string name(request.body ? kube::text_at(*request.body, {"name"}) : "");
-  const auto listed = listed_item(request.path.substr(view.item.root().size()) + "/name/" + name);
-  // OpenBao moves the alias of an entity by itself, and there may be very many to list.
-  if (!request.body || !listed || (run.corrects && request.path.ends_with("/entity-alias"))) {
-    co_return std::nullopt;
-  }
-  const auto id =
-      co_await locate_listed(run.pass,
-                             view.item.root(),
-                             *listed,
-                             std::string(kube::text_at(*request.body, {"mount_accessor"})),
-                             {});
-  if (!id) {
-    co_return refused_by_openbao("list the aliases", id.error());
-  }
-  if (!id->empty() && !run.corrects) {
-    co_return drifted(fmt::format("has the alias {} at another group or entity", name));
-  }
-  request.path += id->empty() ? "" : "/id/" + *id;
+Outcome alias_taken(std::string_view alias, std::string_view holder) {
+  return told("AliasTaken",
+              "The alias {} belongs to {}, which may be disabled or have an MFA key. Declare that "
+              "one in this item's place, merge the two, or delete its alias.",
+              alias,
+              holder);
+}
+
+/// It keeps its ID, and so its MFA keys and memberships. `former`: its line, if it had one.
+Problem adopt_holder(
+    Comparison& run, WriteView& view, std::string folder, kube::Object holder, Line former) {
+  kube::Object body{
+      {"name", view.item.name.substr(folder.size() + std::string_view("/name/").size())}};
+  auto done = co_await run.pass.write(
+      fmt::format("{}{}/id/{}", view.item.root(), folder, kube::text_at(holder, {"id"})),
+      std::move(body));
+  CO_REFUSE_IF_ERROR(done, "rename the one that has its alias");
+  run.event(view.item,
+            told("ItemAdopted",
+                 "{} had its alias, and is this item now.",
+                 kube::text_at(holder, {"name"})));
+  view.line.fields = former.fields;
+  view.line.baseline = former.baseline;
+  done = co_await read_live(run.pass, view);
+  CO_REFUSE_IF_ERROR(done, "read it");
   co_return std::nullopt;
-}
-
-Problem send_aliases(Comparison& run, WriteView& view, std::vector<AliasRequest> requests) {
-  for (AliasRequest& request : requests) {
-    if (auto problem = co_await look_for_holder(run, view, request)) {
-      co_return problem;
-    }
-  }
-  for (const AliasRequest& request : requests) {
-    auto sending =
-        request.body ? run.pass.write(request.path, *request.body) : run.pass.remove(request.path);
-    const auto done = co_await std::move(sending);
-    if (!done) {
-      co_return refused_by_openbao(request.body ? "write its alias" : "delete an alias",
-                                   done.error());
-    }
-  }
-  const auto read = co_await read_live(run.pass, view);
-  co_return read ? std::optional<Outcome>() : refused_by_openbao("read it", read.error());
-}
-
-/// So that a list which leaves the manifest is also missed after the loss of status.
-async::Task<Result<Done>> record_aliases(Pass& pass, WriteView& view, bool are_declared) {
-  Record record = view.record.exists ? view.record : record_of_manifest(view);
-  record.sent.erase(std::string(kAliasesField));
-  if (are_declared) {
-    record.sent.emplace(kAliasesField, "declared");
-  }
-  return store_record(pass, view, std::move(record));
 }
 
 }  // namespace
 
-Problem resolve_aliases(Comparison& run, Item item, std::vector<Alias>& aliases) {
-  for (Alias& alias : aliases) {
+Problem resolve_aliases(Comparison& run, WriteView& view) {
+  view.aliases = declared_aliases(view.item).value_or(view.aliases);
+  for (Alias& alias : view.aliases) {
     kube::json::value name = kube::json::string(alias.name);
-    if (auto problem = co_await resolve_references(run, item, name)) {
-      co_return problem;
-    }
+    CO_RETURN_IF_PROBLEM(co_await resolve_references(run, view.item, name));
     alias.name = name.get_string();
   }
-  const auto mounts = co_await run.mounts_of(item);
-  co_return mounts ? complete_aliases(item, **mounts, aliases)
-                   : refused_by_openbao("read the mounts", mounts.error());
+  const auto mounts = co_await run.mounts_of(view.item);
+  CO_REFUSE_IF_ERROR(mounts, "read the mounts");
+  co_return declared_aliases(view.item) ? complete_aliases(view.item, **mounts, view.aliases)
+                                        : std::nullopt;
 }
 
-Problem sync_aliases(Comparison& run,
-                     WriteView& view,
-                     Line& line,
-                     std::optional<std::vector<Alias>> wanted,
-                     bool existed) {
-  const std::string field(kAliasesField);
-  const bool were_declared =
-      line.fields.contains(field) || (view.owns_record() && view.record.sent.contains(field));
-  if (!view.live || !view.item.name.starts_with("identity/") || (!wanted && !were_declared)) {
-    co_return std::nullopt;
+Problem claim_aliases(Comparison& run, WriteView& view) {
+  const kube::json::value& owner = kube::at(view.fields, {"canonical_id"});
+  if (view.live && listed_item(view.item.name) && owner.is_string() &&
+      kube::text_at(*view.live, {"id"}) != view.line.uuid &&
+      kube::at(*view.live, {"canonical_id"}) != owner && view.corrects) {
+    co_return alias_taken(kube::text_at(*view.live, {"name"}),
+                          kube::text_at(*view.live, {"canonical_id"}));
   }
-  const std::vector<Alias> aliases = wanted.value_or(std::vector<Alias>());
-  const std::vector<AliasRequest> requests = decide_aliases(view.item, *view.live, aliases);
-  std::optional<Outcome> problem;
+  const std::string kind = view.item.name.starts_with("identity/group/") ? "group" : "entity";
+  for (Alias& alias : view.aliases) {
+    if (view.live && !shown_alias(*view.live, alias).empty()) {
+      continue;
+    }
+    kube::Object question{{"alias_name", alias.name}, {"alias_mount_accessor", alias.accessor}};
+    const auto answer = co_await run.pass.look_up(view.item.root() + "identity/lookup/" + kind,
+                                                  std::move(question));
+    CO_REFUSE_IF_ERROR(answer, "look for its alias");
+    const kube::Object& holder = kube::object_at(*answer, {"data"});
+    const std::string_view name = kube::text_at(holder, {"name"});
+    const Place place{Kind::Write, view.item.ns, fmt::format("identity/{}/name/{}", kind, name)};
+    const Line* former = line_at(place, run.left);
+    const bool was_ours = former != nullptr || line_at(place, run.deleted) != nullptr;
+    const bool is_of_login = name.starts_with("entity_") && shown_aliases(holder).size() == 1 &&
+                             !run.owners.declares(place) && view.corrects;
+    const bool has_drifted = view.live && view.line.applied == view.item.digest &&
+                             view.line.fields.contains(std::string(kAliasesField));
+    if (!view.live && (was_ours || is_of_login)) {
+      CO_RETURN_IF_PROBLEM(co_await adopt_holder(
+          run, view, "identity/" + kind, holder, former != nullptr ? *former : Line()));
+    } else if (was_ours || has_drifted) {
+      alias.id = kube::text_at(shown_alias(holder, alias), {"id"});
+    } else if (!holder.empty()) {
+      co_return view.corrects
+          ? alias_taken(alias.name, place.name)
+          : drifted(fmt::format("has the alias {} at {}", alias.name, place.name));
+    }
+  }
+  co_return std::nullopt;
+}
+
+Problem sync_aliases(Comparison& run, WriteView& view, Line& line, bool existed) {
+  const std::string field(kAliasesField);
+  const std::vector<AliasRequest> requests = decide_aliases(view.item, *view.live, view.aliases);
+  line.fields.insert(field);
   if (!requests.empty() && !may_overwrite(view.item, view.line, view.corrects, existed) &&
       !edited_since_reported(view.item, view.line).contains(field)) {
-    problem = drifted("has other aliases");
-  } else if (!requests.empty()) {
-    problem = co_await send_aliases(run, view, requests);
-  }
-  if (problem && problem->reason == "Drifted") {
     line.applied = view.line.applied;
-    co_return problem;
+    co_return drifted("has other aliases");
   }
-  if (wanted) {
-    line.fields.insert(field);
+  for (const AliasRequest& request : requests) {
+    auto sending =
+        request.body ? run.pass.write(request.path, *request.body) : run.pass.remove(request.path);
+    auto done = co_await std::move(sending);
+    CO_REFUSE_IF_ERROR(done, request.body ? "write its alias" : "delete an alias");
+    done = co_await read_live(run.pass, view);
+    CO_REFUSE_IF_ERROR(done, "read it");
   }
-  if (!problem && (!view.live || !decide_aliases(view.item, *view.live, aliases).empty())) {
-    problem = value_not_taken({field});
+  if (!view.live || !decide_aliases(view.item, *view.live, view.aliases).empty()) {
+    co_return value_not_taken({field});
   }
-  if (problem || (requests.empty() && wanted)) {
-    co_return problem;
-  }
-  const auto recorded = co_await record_aliases(run.pass, view, wanted.has_value());
-  if (!recorded) {
-    co_return refused_by_openbao("write its record", recorded.error());
-  }
-  if (!wanted) {
+  if (!declared_aliases(view.item)) {
     line.fields.erase(field);
   }
   if (!requests.empty() && existed && view.line.applied == view.item.digest &&

@@ -1,13 +1,10 @@
-#include "decide_owners.hpp"
-
+// Who declares each item of a cluster: the oldest configuration that names it, in any spelling.
+// Two that both wrote it would undo each other every minute. Pure.
 #include "../../decide_values.hpp"
 #include "../decide_traits.hpp"
-#include "decide_aliases.hpp"
-#include "decide_names.hpp"
+#include "names.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-
-#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -35,17 +32,19 @@ Outcome declared_twice(const Claim& first, const Claim& own, std::string_view wh
       "ItemDeclaredTwice",
       first.configuration == own.configuration
           ? fmt::format("The manifest declares {} twice{}. Remove one of the two.", what, where)
-          : fmt::format("OpenBaoConfiguration {} declares {} too{}, and is older. Remove one of "
-                        "the two.",
-                        first.configuration,
-                        what,
-                        where)};
+          : fmt::format(
+                "OpenBaoConfiguration {} declares {} too{}, and is older. Remove one of the two.",
+                first.configuration,
+                what,
+                where)};
 }
 
 }  // namespace
 
 void Owners::add(const kube::Object& configuration) {
   std::size_t index = 0;
+  const auto lines =
+      read_lines(array_at(configuration, schema::kOpenBaoConfiguration.status.items));
   for (const Item& item : read_items(configuration)) {
     const Claim claim{item, kube::key_of(configuration).name, index++};
     items_[in_lower_case(item)].push_back(claim);
@@ -53,7 +52,13 @@ void Owners::add(const kube::Object& configuration) {
       aliases_.try_emplace(alias_key(item, alias), claim);
     }
     if (item.kind == Kind::Write) {
-      data_.try_emplace(item, object_at(item.written, schema::kDeclaredWrite.data));
+      kube::Object data = object_at(item.written, schema::kDeclaredWrite.data);
+      const kube::Object& sources = object_at(item.written, schema::kDeclaredWrite.dataFrom);
+      data.insert(sources.begin(), sources.end());
+      data_.try_emplace(item, std::move(data));
+    }
+    if (const auto listed = listed_item(item.name); listed && listed->name_field == "name") {
+      alias_items_.insert({folded(listed->name), line_of(item, lines).uuid});
     }
   }
 }
@@ -105,12 +110,9 @@ bool Owners::has_other_spelling(const Place& place) const {
 }
 
 const Claim* Owners::write_below(const Place& mount) const {
-  for (const auto& [key, claims] : items_) {
-    for (const Claim& claim : claims) {
-      if (claim.place.kind == Kind::Write &&
-          claim.place.endpoint().starts_with(mount.root() + mount.name + "/")) {
-        return &claim;
-      }
+  for (const auto& [place, data] : data_) {
+    if (is_within(place, mount)) {
+      return &items_.at(in_lower_case(place)).front();
     }
   }
   return nullptr;

@@ -1,11 +1,5 @@
 // Asks OpenBao for the IDs and accessors that a manifest refers to by name.
 #include "../configurations.hpp"
-#include "../decide_traits.hpp"
-#include "decide_names.hpp"
-
-#include "baokeeper/api/management/management.hpp"
-
-#include <fmt/format.h>
 
 namespace baokeeper::management {
 namespace {
@@ -45,25 +39,23 @@ async::Task<Result<Target>> find_target(Comparison& run, std::string ns, Referen
     const std::size_t slash = place.name.find('/');
     const std::string first = place.name.substr(0, slash);
     if (!reference.from_root || slash == std::string::npos || !api::is_plain_path(first) ||
-        is_one_of(first, {"auth", "sys", "identity"})) {
+        is_one_of(first, "auth sys identity")) {
       co_return Target();
     }
     place = {Kind::Write, place.root() + first, place.name.substr(slash + 1)};
   }
 }
 
-async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Reference reference) {
+Problem resolve_one(Comparison& run, Place place, Reference reference) {
   const auto target = co_await find_target(run, place.ns, reference);
-  if (!target) {
-    co_return refused_by_openbao("read the mounts", target.error());
-  }
+  CO_REFUSE_IF_ERROR(target, "read the mounts");
   const std::optional<Mount>& mount = target->mount;
   if (!mount) {
-    co_return Outcome{"ValueMissing",
-                      fmt::format("{}: OpenBao has no such mount. Declare it in spec.mounts, or "
-                                  "correct the path. That of an auth method begins with auth/, and "
-                                  "one in another namespace with / and that namespace.",
-                                  reference.text())};
+    co_return told(
+        "ValueMissing",
+        "{}: OpenBao has no such mount. Declare it in spec.mounts, or correct the path. That of an "
+        "auth method begins with auth/, and one in another namespace with / and that namespace.",
+        reference.text());
   }
   if (reference.is_accessor) {
     run.resolved[reference] = kube::text_at(mount->entry, {"accessor"});
@@ -71,21 +63,18 @@ async::Task<std::optional<Outcome>> resolve_one(Comparison& run, Place place, Re
   }
   const auto source = source_of_id(*mount, target->place.name);
   if (!source || !api::is_declarable_path(reference.path)) {
-    co_return Outcome{
-        "ItemInvalid",
-        fmt::format("{}: write the path of a group, an entity, an MFA method or an alias by its "
-                    "name, or of an OIDC client, an AppRole role, or a PKI issuer or key.",
-                    reference.text())};
+    co_return told("ItemInvalid",
+                   "{}: write the path of a group, an entity, an MFA method or an alias by its "
+                   "name, or of an OIDC client, an AppRole role, or a PKI issuer or key.",
+                   reference.text());
   }
   const auto id = co_await read_id(run.pass, target->place.root(), *source);
-  if (!id) {
-    co_return refused_by_openbao("read " + reference.path, id.error());
-  }
+  CO_REFUSE_IF_ERROR(id, "read " + reference.path);
   if (id->empty()) {
-    co_return Outcome{"ValueMissing",
-                      fmt::format("{}: OpenBao has nothing at that path. Declare it, correct the "
-                                  "path, or see why its own item is not in sync.",
-                                  reference.text())};
+    co_return told("ValueMissing",
+                   "{}: OpenBao has nothing at that path. Declare it, correct the path, or see why "
+                   "its own item is not in sync.",
+                   reference.text());
   }
   run.resolved[reference] = *id;
   co_return std::nullopt;
@@ -102,17 +91,13 @@ async::Task<Result<std::string>> locate_listed(
   co_return id.empty() && kube::object_at(*list, {"key_info"}).contains(former_id) ? former_id : id;
 }
 
-async::Task<std::optional<Outcome>> resolve_references(Comparison& run,
-                                                       Place place,
-                                                       kube::json::value& value) {
+Problem resolve_references(Comparison& run, Place place, kube::json::value& value) {
   const std::set<Reference> references = references_in(value);
   for (const Reference& reference : references) {
     if (run.resolved.contains(reference)) {
       continue;
     }
-    if (auto problem = co_await resolve_one(run, place, reference)) {
-      co_return problem;
-    }
+    CO_RETURN_IF_PROBLEM(co_await resolve_one(run, place, reference));
   }
   value = with_references(value, run.resolved);
   co_return std::nullopt;

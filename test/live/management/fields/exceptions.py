@@ -6,7 +6,7 @@ import re
 
 from test.live.management.fields.server import Json
 
-KINDS = ("paths", "fields", "random", "moving", "unverified", "unstored", "told", "stays", "follows")
+KINDS = ("paths", "fields", "random", "moving", "unverified", "unstored", "told", "stays", "follows", "unwatched")
 
 
 @dataclasses.dataclass

@@ -221,6 +221,9 @@
     /ssh/roles/{role}: [allow_user_certificates]
     /sys/config/ui/headers/{header}: [multivalue]
     /transit/keys/{name}: [context]
+- reason: A new server shows another ocsp_cache_size than the schema's default, so status names that field.
+  unverified:
+    /auth/cert/config: [disable_binding, enable_identity_alias_metadata]
 - reason: OpenBao does not show it.
   unverified:
     /pki/config/auto-tidy: [tidy_revocation_list]
@@ -239,6 +242,12 @@
 - reason: Says how OpenBao is to check the request.
   unstored:
     /auth/jwt/config: [skip_jwks_validation]
+
+# Fields that are not reported when a person sets them.
+
+- reason: The other keys of a secret are its users'.
+  unwatched:
+    /(kv|kv-v2/data)/{path}: [text, number, list, map]
 
 # Fields that OpenBao cannot change or reset.
 
@@ -270,7 +279,7 @@
     /database/config/{name}: [username]
 - reason: Fixed when it is created, or cannot be turned off again.
   steps: [edit, change-back, edit-blank, remove]
-  states: [ValueNotTaken]
+  states: [ValueNotTaken, UndeclaredChange]
   told:
     /sys/quotas/rate-limit/{name}: [role]
     /transit/keys/{name}: [type, key_size, derived, convergent_encryption]
@@ -282,7 +291,7 @@
     /ldap/static-role/{name}: [dn, username]
 - reason: OpenBao takes an empty value for none, and keeps what it has.
   steps: [edit-blank, remove]
-  states: [ValueNotTaken]
+  states: [ValueNotTaken, UndeclaredChange]
   told:
     /database/roles/{name}: [credential_config]
     /identity/entity-alias/id/{id}: [canonical_id, entity_id]
@@ -298,7 +307,7 @@
   told:
     /auth/kubernetes/role/{name}: [alias_name_source]
 - reason: OpenBao ignores it, and each write turns CORS on.
-  states: [ValueNotTaken]
+  states: [ValueNotTaken, UndeclaredChange]
   told:
     /sys/config/cors: [enable]
 - reason: Each option counts as a field, so one that a person has added stays.

@@ -2,8 +2,8 @@
 
     fields_test.py VERSION [PATTERN]
 
-Each time the server must end as declared, or status must say that it is not. Other fields must stay, and nothing may be
-written at rest. A path or field that is neither walked nor in exceptions.yaml fails, and so does an exception that was
+Each time the server must end as declared, or status must say that it is not. Other fields that a person sets must stay
+and be reported, no further ones may be, and nothing may be written at rest. A path or field that is neither walked nor in exceptions.yaml fails, and so does an exception that was
 not needed. PATTERN, a regular expression, limits the walk to the paths that it finds.
 """
 

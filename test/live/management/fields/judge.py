@@ -38,10 +38,23 @@ class Outcome:
     declared: Json
     by_hand: Json  # the other fields, once a person has set them
     twin: Json
+    twin_alone: Json  # without those other fields
     shown: Json
     first_shown: Json  # after the first step
     state: str
     message: str
+    reported: set[str]  # the fields that the manifest does not name, and status does
+
+
+def split_state(probe: Probe, line: Json) -> tuple[str, str, set[str]]:
+    """State and message as they would be without the other fields, and those that status reports."""
+    state, message = line.get("state", "no line in status"), line.get("message", "")
+    found = re.search(r" ?OpenBao has a value of (.*) that the manifest does not give\. .*?\.", message)
+    reported = set(found[1].split(", ")) if found else set()
+    if state == "UndeclaredChange" and not reported & probe.names:
+        message = message.replace(found[0], "")
+        state = "Unverified" if message else "InSync"
+    return state, message, reported
 
 
 def _compared(probe: Probe, outcome: Outcome, exceptions: Exceptions) -> dict[str, object]:
@@ -80,6 +93,12 @@ def faults(probe: Probe, step: Step, outcome: Outcome, exceptions: Exceptions) -
     named = set(wrong) & (probe.effects | {probe.field, *outcome.declared}) if outcome.shown else set(wrong)
     if set(wrong) - named:
         yield "a field that the manifest does not name has changed", details(set(wrong) - named)
+    # One field may take the effect of another away.
+    unseen = set(outcome.by_hand) & differing(outcome.twin, outcome.twin_alone) - {one.split(".")[0] for one in outcome.reported}
+    if unseen := [field for field in sorted(unseen) if f"token_{field}" not in outcome.reported and not excused("unwatched", field)]:
+        yield "a field that was set by hand is not reported", f"{', '.join(unseen)} {status}"
+    if not outcome.by_hand and (unfounded := outcome.reported - probe.names - set(wrong)):
+        yield "a field that nobody has changed is reported", f"{', '.join(unfounded)} {status}"
     if state not in GOOD_STATES:
         if not named and probe.effects and state != "RefusedByOpenBao":
             yield "it is as declared, and status says that it is not", status

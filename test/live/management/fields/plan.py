@@ -45,6 +45,11 @@ class Probe:
     def __str__(self) -> str:
         return f"{self.path.template} {self.field}"
 
+    @property
+    def names(self) -> set[str]:
+        """All under which status may speak of the field."""
+        return {self.field, f"token_{self.field}", self.other_name, *self.effects}
+
     def fields(self, value: str) -> Json:
         return {**self.base, **({} if value == ABSENT else {self.field: self.values[value]})}
 

@@ -59,9 +59,8 @@ class Walker:
         shown = {} if self.probe.path.seed.get("unreadable") else self.place.read()
         self.first_shown = self.first_shown or shown
         twin = (self.probe.among_others if self.has_others else self.probe.alone)[self.value]
-        state, message = self.line.get("state", "no line in status"), self.line.get("message", "")
         others = self.probe.others if self.has_others else {}
-        return judge.Outcome(self.probe.fields(self.value), others, twin, shown, self.first_shown, state, message)
+        return judge.Outcome(self.probe.fields(self.value), others, twin, self.probe.alone[self.value], shown, self.first_shown, *judge.split_state(self.probe, self.line))
 
 
 class Walk:
@@ -154,7 +153,7 @@ class Walk:
         lines = [line for line in self._audit_log.read_text().split("\n")[:-1] if line.startswith('{"time"')]
         requests = [json.loads(line)["request"] for line in lines if '"type":"request"' in line[:80]]
         return {
-            one["path"] for one in requests if one["operation"] not in READING and not one["path"].endswith("/login")
+            one["path"] for one in requests if one["operation"] not in READING and not one["path"].endswith(("/login", "/hmac/records"))
         }
 
     def _judge(self, step: judge.Step, walkers: list[Walker]) -> None:

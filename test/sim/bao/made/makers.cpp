@@ -93,6 +93,14 @@ std::optional<LogicalWrite> plan_maker_write(const MountCall& call, const json::
   if (call.type == "pki") {
     return plan_pki_write(call, data);
   }
+  if (call.type == "transit" && call.rest.starts_with("hmac/")) {
+    if (!call.storage.get(
+            path_in(call, fmt::format("keys{}", call.rest.substr(call.rest.find('/')))),
+            call.applied)) {
+      return LogicalWrite{.status = 400, .error = "encryption key not found"};
+    }
+    return LogicalWrite{.answer = {{"hmac", "vault:v1:of-" + member_of(data, "input")}}};
+  }
   const std::string role(call.rest.substr(0, call.rest.find("/secret-id")));
   if (call.type != "approle" || role == call.rest) {
     return std::nullopt;

@@ -1,12 +1,9 @@
-// Generates the passwords of a write. One that has a Secret goes there before OpenBao gets it, so
-// no crash can lose it.
-#include "../decide_spelling.hpp"
+// Reads and writes the Secrets that a manifest names, past any cache, and generates passwords. One
+// that has a Secret goes there before OpenBao gets it, so no crash can lose it.
 #include "../writes.hpp"
-#include "kept_secret.hpp"
 
-#include "baokeeper/api/management/management.hpp"
+#include "baokeeper/base/sentences.hpp"
 
-#include <fmt/format.h>
 #include <openssl/rand.h>
 
 namespace baokeeper::management {
@@ -94,23 +91,19 @@ Problem generate_password(Pass& pass, WriteView& view, std::string field) {
     password = co_await new_password(pass, view.item.root(), policy);
   }
   if (password.is(ErrorKind::NotFound)) {
-    co_return Outcome{
-        "ValueMissing",
-        fmt::format("dataFrom.{0}: OpenBao has no password policy {1}. Declare a write "
-                    "to sys/policies/password/{1}, or correct the name.",
-                    field,
-                    policy)};
+    co_return told("ValueMissing",
+                   "dataFrom.{0}: OpenBao has no password policy {1}. Declare a write to "
+                   "sys/policies/password/{1}, or correct the name.",
+                   field,
+                   policy);
   }
-  if (!password) {
-    co_return refused_by_openbao("generate " + field, password.error());
-  }
+  CO_REFUSE_IF_ERROR(password, "generate " + field);
   view.fields[field] = *password;
   if (home.secret.empty()) {
     view.has_new_password = true;
     co_return std::nullopt;
   }
-  kube::Object values;
-  values[home.key] = *password;
+  kube::Object values{{home.key, *password}};
   co_return co_await keep_values(pass, *secret, std::move(values), mark, false);
 }
 
@@ -118,11 +111,44 @@ Problem generate_password(Pass& pass, WriteView& view, std::string field) {
 
 Problem generate_passwords(Pass& pass, WriteView& view) {
   for (const std::string& field : view.generated) {
-    if (auto problem = co_await generate_password(pass, view, field)) {
-      co_return problem;
-    }
+    CO_RETURN_IF_PROBLEM(co_await generate_password(pass, view, field));
   }
   co_return std::nullopt;
+}
+
+async::Task<Result<KeptSecret>> read_kept_secret(Pass& pass, std::string name) {
+  auto secret =
+      co_await pass.services.api.get({kube::kSecrets, {pass.cluster->key.namespace_, name}});
+  if (secret.is(ErrorKind::NotFound)) {
+    co_return KeptSecret{name, pass.cluster->key.name, std::nullopt};
+  }
+  CO_RETURN_IF_ERROR(secret);
+  co_return KeptSecret{name, pass.cluster->key.name, std::move(secret).value()};
+}
+
+Outcome secret_not_read(std::string_view name, const Error& error) {
+  return {
+      is_transient(error.kind) ? Reason("ClusterBusy") : Reason("ValueMissing"),
+      as_sentence(fmt::format("The operator could not read Secret {}: {}", name, error.message))};
+}
+
+Problem keep_values(Pass& pass, KeptSecret secret, kube::Object values, Mark mark, bool dry_run) {
+  const kube::Ref ref{kube::kSecrets, {pass.cluster->key.namespace_, secret.name}};
+  kube::Object body = secret_with(secret, values, mark);
+  kube::WriteOptions options{.field_manager = kFieldManager, .dry_run = dry_run};
+  auto writing = secret.object
+                     ? pass.services.api.merge_patch(ref, std::move(body), std::move(options))
+                     : pass.services.api.create(ref, std::move(body), std::move(options));
+  const auto written = co_await std::move(writing);
+  if (written) {
+    co_return std::nullopt;
+  }
+  // An admission webhook may quote the Secret, so only the refusal of a dry run is repeated.
+  const Error& error = written.error();
+  co_return Outcome{"SecretRefused",
+                    as_sentence(fmt::format("The operator could not write Secret {}: {}",
+                                            secret.name,
+                                            dry_run ? error.message : to_string(error.kind)))};
 }
 
 }  // namespace baokeeper::management

@@ -1,11 +1,11 @@
-// A CA of a PKI mount: which issuer is the item's, whether it can issue, and the requests that make
-// an intermediate CA. Pure.
+// The decisions about what a request makes: CAs, keys, and the Secrets that get them. Pure.
 #pragma once
 
 #include "../decide_write.hpp"
 
 namespace baokeeper::management {
 
+// decide_authority.cpp
 /// ItemInvalid for signedBy at a path that makes no intermediate CA.
 std::optional<Outcome> why_it_cannot_be_signed(const WriteView& view);
 /// Whether the item makes a CA beside the one that its mount may have.
@@ -23,7 +23,9 @@ std::string issuer_of(const WriteView& view, const kube::Object& list);
 std::string issuer_made(const kube::Object& list, const std::string& made);
 /// Whether the CA of `record` takes the place of another. That of a rotation joins the others.
 bool is_renewal(const WriteView& view, const Record& record);
-/// An issuer of that key other than `except`; empty where there is none.
+/// That, or it was signed outside and its certificate has come without a name.
+bool awaits_its_name(const WriteView& view, const Record& record);
+/// An issuer of that key other than `except`, the default one first; empty where there is none.
 std::string issuer_with_key(const kube::Object& list,
                             std::string_view key_id,
                             std::string_view except);
@@ -47,9 +49,70 @@ std::string imported_issuer(const WriteView& view, const kube::Object& list);
 std::string issuer_named(const kube::Object& list, std::string_view reference);
 /// By their keys, because a CA that is imported again gets another ID.
 bool is_signed_by(const kube::Object& issuer, const kube::Object& signer);
+bool is_longer_for_same_key(const kube::Object& issuer, const kube::Object& other);
 
 /// Of its certificate, as paths have it: 3a-0f-...; empty where that cannot be read.
 std::string serial_of(const kube::Object& issuer);
 std::optional<Outcome> why_it_cannot_issue(const kube::Object& issuer, api::WallTime now);
+
+// decide_secret.cpp
+/// Who wrote a key.
+struct Mark {
+  std::string by;                       // cluster and path of the item
+  std::optional<std::string> revision;  // of a value that is made once
+  std::string made;                     // see Record::made
+
+  bool operator==(const Mark&) const = default;
+};
+
+Mark mark_of(std::string_view cluster, const Item& item);
+
+struct KeptSecret {
+  std::string name;
+  std::string cluster;  // the name of the one whose manifest names it
+  std::optional<kube::Object> object;
+
+  /// Empty where it has none.
+  std::string value(std::string_view key) const;
+  Mark mark(std::string_view key) const;
+};
+
+/// SecretRefused unless each of `keys` is free or was written by the same item.
+std::optional<Outcome> why_not_ours(const KeptSecret& secret,
+                                    const std::vector<std::string>& keys,
+                                    const Mark& mark);
+
+/// The Secret to create, or the merge patch for the one that is there.
+kube::Object secret_with(const KeptSecret& secret, const kube::Object& values, const Mark& mark);
+
+/// Those of toSecret, without the passwords that are generated into it.
+std::vector<std::string> answer_keys(const WriteView& view);
+/// Adds the seed in the URL of a TOTP key as `key`, the field that takes one.
+kube::Object with_seed(kube::Object data);
+/// The values of `keys` in an answer or a read, as texts.
+kube::Object values_in(const kube::Object& data, const std::vector<std::string>& keys);
+
+/// Where a generated password is kept. `secret` is empty for the item's own KV secret.
+struct PasswordHome {
+  std::string secret;
+  std::string key;
+};
+
+PasswordHome home_of(const WriteView& view, const std::string& field);
+std::optional<Outcome> why_source_is_invalid(std::string_view field,
+                                             std::string_view secret,
+                                             std::string_view key);
+
+struct PasswordStep {
+  bool generates = false;
+  std::optional<Outcome> problem;
+  bool is_lost = false;  // the problem keeps no other field from being sent
+};
+
+/// `value`: what its home has. `is_outdated`: it was made for another revision.
+PasswordStep decide_password(const WriteView& view,
+                             const std::string& field,
+                             std::string_view value,
+                             bool is_outdated);
 
 }  // namespace baokeeper::management
