@@ -5,10 +5,7 @@
 #include "outcome.hpp"
 
 #include "baokeeper/api/cluster.hpp"
-#include "baokeeper/async/clock.hpp"
 
-#include <algorithm>
-#include <chrono>
 #include <cstdint>
 #include <optional>
 
@@ -25,16 +22,5 @@ Outcome missing_cluster(const ClusterKey& key);
 /// Differs after everything that a person does to the cluster to have it compared again: a new
 /// spec.management, login or annotation.
 std::uint64_t settings_hash(const api::Cluster& cluster);
-
-/// When something that is not finished is tried again: ever later, up to a minute.
-struct Retry {
-  async::TimePoint at{};
-  std::chrono::seconds pause{};
-
-  void later(async::TimePoint now) {
-    pause = std::clamp(2 * pause, std::chrono::seconds{1}, std::chrono::seconds{60});
-    at = now + pause;
-  }
-};
 
 }  // namespace baokeeper::management

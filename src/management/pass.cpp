@@ -1,6 +1,7 @@
 #include "pass.hpp"
 
 #include "decide_values.hpp"
+#include "decide_wait.hpp"
 #include "report.hpp"
 
 #include "baokeeper/base/hash.hpp"

@@ -1,8 +1,10 @@
 // The order of one pass: why nothing can be done, what must be compared again, and then accesses
 // and configurations. A pass in which nothing is due makes no request.
+#include "baokeeper/management/reconciler.hpp"
 
 #include "access/accesses.hpp"
 #include "configuration/configurations.hpp"
+#include "decide_wait.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"

@@ -2,15 +2,26 @@
 // thousands. Lifetime: a member of Memory.
 #pragma once
 
-#include "../decide_wait.hpp"
-
+#include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/cluster_key.hpp"
 #include "baokeeper/kube/object.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 
 namespace baokeeper::management {
+
+/// When something that is not finished is tried again: ever later, up to a minute.
+struct Retry {
+  async::TimePoint at{};
+  std::chrono::seconds pause{};
+
+  void later(async::TimePoint now) {
+    pause = std::clamp(2 * pause, std::chrono::seconds{1}, std::chrono::seconds{60});
+    at = now + pause;
+  }
+};
 
 struct AccessEntry {
   /// In the order in which they are worked on: a resync lets no new application wait.
