@@ -60,7 +60,7 @@ class Engines(LiveStory):
         self.declare({**script, "pki/root/rotate/internal": ROOT_CA})
         self.declare({**script, "pki/root/rotate/internal": {**ROOT_CA, "ttl": "24h"}})
         self.assertEqual(self.issuers(), [1, 2])
-        self.declare(script, revision=dict.fromkeys(script, "2"))
+        self.declare(script, "LeftBehind", revision=dict.fromkeys(script, "2"))
         self.assertEqual(self.issuers(), [2, 3])
 
     def test_fields_whose_schema_has_the_wrong_default_can_leave(self):

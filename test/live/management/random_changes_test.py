@@ -132,6 +132,8 @@ class RandomChanges(RichConfiguration):
     def random_value(self, field, schema, now):
         if field.endswith(("entity_ids", "group_ids")):
             return [self.ids["entity" if "entity" in field else "group"]]
+        if field == "ttl":
+            return self.random.choice(["5h", "9h"])  # a policy must not expire before it is judged
         choices = {
             "boolean": [not now],
             "integer": [0, 1, 7, 7200, 31536000],

@@ -31,6 +31,7 @@ SSH_CA = {"generate_signing_key": True, "key_type": "ed25519"}
 # What a test may add to, in the order in which it can be deleted.
 _FOLDERS = (
     "identity/mfa/login-enforcement", "identity/mfa/method/totp", "identity/oidc/provider", "identity/oidc/client",
+    "identity/oidc/role", "identity/oidc/key", "auth/token/roles", "sys/quotas/rate-limit",
     "identity/oidc/assignment", "identity/group/name", "identity/entity/name", "sys/policies/acl",
 )
 
