@@ -29,7 +29,7 @@ reasons:
     do: Declare that group or entity under its own name, merge the two entities, or delete the alias in OpenBao.
   ItemAdopted:
     under: [Event]
-    means: The group or entity that had the item's alias has got the item's name. It keeps its ID, its MFA keys and its other fields.
+    means: The group or entity that had the item's alias, or that somebody had renamed, has got the item's name. It keeps its ID, its MFA keys and its other fields.
   ClusterMissing:
     under: [OpenBaoAccess, OpenBaoConfiguration]
     means: There is no such cluster, or this operator does not watch it.
@@ -109,7 +109,7 @@ reasons:
     do: Edit the manifest, or set `spec.drift` to Correct.
   DriftCorrected:
     under: [Event]
-    means: Somebody had changed the item or the access in OpenBao, or a restore had. It is as declared again.
+    means: Somebody had changed the item in OpenBao, or a restore had. It is as declared again. On a cluster, it names an access whose changed role gave a token that is now revoked.
   ValueNotTaken:
     under: [OpenBaoConfiguration, Event]
     means: OpenBao accepted the request and shows another value, such as the type of a transit key. It is not sent again.

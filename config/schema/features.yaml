@@ -289,7 +289,7 @@ configuration:
   tests: [e2e/security/configuration_test.py, live/management/fields/fields_test.py, live/management/random_changes_test.py]
   found: >-
     Rights that were added by hand stayed unreported, and an item that moved to another manifest could be deleted. Both are
-    mended. Certificates and batch tokens that were issued under a wider right are not reported.
+    mended. Certificates, secret IDs and batch tokens that were issued under a wider right are not reported.
 other-seals:
   title: The seals of Google Cloud, Azure, OCI and KMIP, and other seal plugins
   page: operations/seal-providers.md

@@ -1,8 +1,11 @@
+// The mounts of one OpenBao namespace, as its two lists show them. A single mount is never asked
+// for: OpenBao answers 400 for a missing one, and with its parent for a path below one. Pure.
 #include "decide_values.hpp"
 
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/text.hpp"
 
+#include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
@@ -79,7 +82,8 @@ bool is_wider(std::string_view field, const value& before, const value& after) {
   if (before.is_int64() && after.is_int64()) {
     return before.get_int64() > 0 && before.get_int64() < after.get_int64();
   }
-  return (field.ends_with("policies") || (before.is_array() && !is_nothing(before))) &&
+  return !field.starts_with("disallowed") &&
+         (field.ends_with("policies") || (before.is_array() && !is_nothing(before))) &&
          std::ranges::includes(word_set(after), word_set(before));
 }
 
@@ -122,6 +126,49 @@ bool means_same(const value& wanted, const value& shown) {
     return true;  // so it is kept in a map of texts
   }
   return normal_form(scalar_text(wanted)) == normal_form(scalar_text(shown));
+}
+
+int Mount::kv_version() const {
+  if (type() != "kv" && type() != "generic") {  // old mounts keep its former name
+    return 0;
+  }
+  return kube::text_at(entry, {"options", "version"}) == "2" ? 2 : 1;
+}
+
+Mounts::Mounts(const kube::Object& secrets, const kube::Object& auth) {
+  for (const auto* list : {&secrets, &auth}) {
+    for (const auto& member : *list) {
+      std::string path = (list == &auth ? "auth/" : "") + std::string(member.key());
+      if (member.value().is_object() && path.ends_with('/')) {
+        path.pop_back();
+        mounts_[path] = {path, member.value().get_object()};
+      }
+    }
+  }
+}
+
+const Mount* Mounts::at(std::string_view path) const {
+  const auto found = mounts_.find(path);
+  return found == mounts_.end() ? nullptr : &found->second;
+}
+
+const Mount* Mounts::serving(std::string_view path) const {
+  for (auto end = path.find('/'); end != std::string_view::npos; end = path.find('/', end + 1)) {
+    if (const Mount* mount = at(path.substr(0, end))) {
+      return mount;
+    }
+  }
+  return nullptr;
+}
+
+const Mount* Mounts::with_uuid(std::string_view uuid) const {
+  const auto found =
+      std::ranges::find_if(mounts_, [uuid](const auto& one) { return one.second.uuid() == uuid; });
+  return uuid.empty() || found == mounts_.end() ? nullptr : &found->second;
+}
+
+std::string mount_endpoint(std::string_view path) {
+  return fmt::format("sys/{}{}", path.starts_with("auth/") ? "" : "mounts/", path);
 }
 
 }  // namespace baokeeper::management

@@ -45,7 +45,6 @@ void read_into(Type& into, const kube::json::value& stored) {
   }
 }
 
-// decide_mounts.cpp
 struct Mount {
   std::string path;  // "secret", "auth/userpass"
   kube::Object entry;

@@ -1,4 +1,6 @@
-#include "decide_wait.hpp"
+// When nothing may be sent to a cluster, and when all that is known of it must be compared again.
+// Pure.
+#include "outcome.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/conditions.hpp"

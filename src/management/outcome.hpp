@@ -1,12 +1,15 @@
 // How an access, a configuration or one of its items stands: what its status says.
 #pragma once
 
+#include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/base/reason.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <cstdint>
+#include <optional>
 #include <string>
 
 namespace baokeeper::management {
@@ -47,5 +50,18 @@ template <class... Arguments>
 Outcome told(Reason reason, fmt::format_string<Arguments...> message, Arguments&&... arguments) {
   return {std::move(reason), fmt::format(message, std::forward<Arguments>(arguments)...)};
 }
+
+// decide_wait.cpp
+/// ClusterBusy while an operation may replace the data or the seal, or nobody of ours may lead.
+std::optional<Outcome> why_busy(const api::Cluster& cluster);
+
+/// ManagementOff or ClusterMissing where the cluster will not be configured at all.
+std::optional<Outcome> why_unmanaged(const api::Cluster& cluster);
+
+Outcome missing_cluster(const ClusterKey& key);
+
+/// Differs after everything that a person does to the cluster to have it compared again: a new
+/// spec.management, login or annotation.
+std::uint64_t settings_hash(const api::Cluster& cluster);
 
 }  // namespace baokeeper::management

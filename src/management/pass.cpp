@@ -1,8 +1,7 @@
 #include "pass.hpp"
 
 #include "decide_values.hpp"
-#include "decide_wait.hpp"
-#include "report.hpp"
+#include "outcome.hpp"
 
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -200,14 +199,6 @@ async::Task<Result<std::vector<std::string>>> Pass::list(std::string path) {
 Effect Pass::write(std::string path, kube::Object body) {
   const auto answer = co_await send(Verb::Write, std::move(path), std::move(body));
   co_return done_or_error(answer);
-}
-
-Answer Pass::look_up(std::string path, kube::Object body) {
-  return send(Verb::LookUp, std::move(path), std::move(body));
-}
-
-Answer Pass::ask(std::string path, kube::Object body) {
-  return send(Verb::Ask, std::move(path), std::move(body));
 }
 
 Effect Pass::remove(std::string path) {

@@ -7,8 +7,11 @@
 
 #include "access/state.hpp"
 #include "configuration/decide_write.hpp"
+#include "outcome.hpp"
 
 #include "baokeeper/management/reconciler.hpp"
+
+#include <optional>
 
 namespace baokeeper::management {
 
@@ -27,7 +30,6 @@ Result<Done> done_or_error(const Result<Value>& result) {
 struct ConfigurationMemory {
   std::uint64_t digest = 0;           // of the object as it was last compared
   std::uint64_t awaited_cluster = 0;  // digest of the cluster while a snapshot is awaited
-  bool leaves_items = false;          // its deletion would leave something behind
   Retry retry;
 };
 
@@ -64,6 +66,7 @@ struct Memory {
   std::uint64_t epoch = 0;  // all below holds only as long as this stays
   async::TimePoint next_resync{};
   bool keys_due = true;
+  bool looks_for_gone = true;  // configurations, whose items may still be there
   AccessMemory access;
   std::map<std::string, ConfigurationMemory> configurations;
   std::map<std::string, Progress> progress;
@@ -71,7 +74,19 @@ struct Memory {
   std::map<std::string, std::pair<api::WallTime, std::vector<std::string>>> issued;
 };
 
-struct Declared;
+/// An object as one pass read it from the store.
+struct Declared {
+  kube::Resource resource;
+  kube::Object object;
+  std::uint64_t digest = 0;
+
+  explicit Declared(const kube::Cached& cached);
+  kube::Ref ref() const { return {resource, kube::key_of(object)}; }
+  /// Whether its status is about its present spec.
+  bool observed() const;
+  /// Its condition Ready.
+  Outcome outcome() const;
+};
 
 class Pass {
  public:
@@ -115,9 +130,13 @@ class Pass {
   async::Task<Result<std::vector<std::string>>> list(std::string path);
   Effect write(std::string path, kube::Object body);
   /// A POST that changes nothing, and gives the whole answer.
-  Answer look_up(std::string path, kube::Object body);
+  Answer look_up(std::string at, kube::Object body) {
+    return send(Verb::LookUp, std::move(at), std::move(body));
+  }
   /// A write that gives the whole answer.
-  Answer ask(std::string path, kube::Object body);
+  Answer ask(std::string at, kube::Object body) {
+    return send(Verb::Ask, std::move(at), std::move(body));
+  }
   Effect remove(std::string path);
   /// `ns`: "" or an OpenBao namespace with a slash at its end.
   async::Task<Result<Mounts>> mounts(std::string ns);
@@ -171,9 +190,8 @@ async::Task<std::optional<Session>> open_session(Pass& pass);
 
 /// An error unless OpenBao then shows `wanted`.
 Effect write_and_read(Pass& pass, std::string path, kube::Object body, kube::Object wanted);
-/// Writes `wanted` unless OpenBao shows it, and reads it back. `whole` has the schema of a path
-/// that the operator owns whole, whose other fields it resets. Gives what OpenBao had, if that
-/// differed.
+/// Writes `wanted` unless OpenBao shows it, and gives what OpenBao had if that differed. `whole`:
+/// the schema of a path that the operator owns whole, whose other fields it resets.
 Answer keep_as_wanted(Pass& pass, std::string path, kube::Object wanted, Endpoint whole = {});
 
 /// Gives a JWT mount the API server's signing keys, if it has others.
@@ -181,5 +199,22 @@ Effect follow_keys(Pass& pass, std::string mount, Endpoint whole = {});
 
 /// For spec.management.enabled: false.
 async::Task<void> give_up_login(Pass& pass);
+
+// report.cpp
+/// Applies a merge patch to that very version, and puts the answer into `declared`. Conflict: it
+/// has changed since, and its watch will say so.
+Effect patch_declared(const Services& services,
+                      Declared& declared,
+                      kube::Object patch,
+                      std::string subresource);
+
+/// Sets Ready and Stalled, and status.items where `items` is given.
+Effect report(const Services& services,
+              Declared& declared,
+              Outcome outcome,
+              std::optional<kube::json::array> items = {},
+              std::optional<kube::json::array> deleted = std::nullopt);
+
+void emit_event(const Services& services, const Declared& declared, Outcome what);
 
 }  // namespace baokeeper::management

@@ -4,7 +4,7 @@
 
 #include "access/accesses.hpp"
 #include "configuration/configurations.hpp"
-#include "decide_wait.hpp"
+#include "outcome.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -91,6 +91,7 @@ void begin_resync_if_due(Pass& pass) {
     memory.configurations.clear();
     memory.progress.clear();
     memory.issued.clear();
+    memory.looks_for_gone = true;
     memory.session_retry = {};
     memory.login_given_up = false;
   }

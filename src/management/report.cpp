@@ -1,5 +1,5 @@
-#include "report.hpp"
-
+// Writes the status of an OpenBaoAccess or OpenBaoConfiguration, when it differs. Reactor thread
+// only.
 #include "pass.hpp"
 
 #include "baokeeper/api/conditions.hpp"
@@ -26,10 +26,10 @@ Outcome Declared::outcome() const {
   return ready ? Outcome{std::move(ready->reason), std::move(ready->message)} : Outcome();
 }
 
-async::Task<Result<Done>> patch_declared(const Services& services,
-                                         Declared& declared,
-                                         kube::Object patch,
-                                         std::string subresource) {
+Effect patch_declared(const Services& services,
+                      Declared& declared,
+                      kube::Object patch,
+                      std::string subresource) {
   kube::make_at(patch, {"metadata"})["resourceVersion"] =
       kube::resource_version_of(declared.object);
   kube::WriteOptions options{.field_manager = kFieldManager, .subresource = std::move(subresource)};
@@ -41,11 +41,11 @@ async::Task<Result<Done>> patch_declared(const Services& services,
   co_return Done{};
 }
 
-async::Task<Result<Done>> report(const Services& services,
-                                 Declared& declared,
-                                 Outcome outcome,
-                                 std::optional<kube::json::array> items,
-                                 std::optional<kube::json::array> deleted) {
+Effect report(const Services& services,
+              Declared& declared,
+              Outcome outcome,
+              std::optional<kube::json::array> items,
+              std::optional<kube::json::array> deleted) {
   const bool same_deleted =
       !deleted || *deleted == kube::array_at(declared.object, {"status", "deleted"});
   const bool same_items = !items || *items == kube::array_at(declared.object, {"status", "items"});

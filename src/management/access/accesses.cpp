@@ -168,9 +168,13 @@ async::Task<void> reconcile_accesses(Pass& pass) {
            refused_by_openbao("take away the accesses that are gone", swept.error()).message});
     }
   }
-  const bool failed = obstacle || memory.sweep_due;
+  bool failed = obstacle || memory.sweep_due;
   if (auto batch = next_batch(pass); !pass.stopped) {
     co_await grant_accesses(pass, std::move(batch), std::move(obstacle));
+  }
+  if (!memory.repaired.empty()) {
+    const auto revoked = co_await revoke_foreign_tokens(pass);
+    failed = failed || !revoked;
   }
   if (failed ||
       !std::ranges::all_of(memory.entries, [](const auto& one) { return one.second.granted; })) {

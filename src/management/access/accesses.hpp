@@ -28,6 +28,8 @@ Effect sweep_accesses(Pass& pass);
 async::Task<void> grant_accesses(Pass& pass,
                                  std::vector<ObjectKey> batch,
                                  std::optional<Outcome> obstacle);
+/// Of the roles that were put right: a token keeps what its role gave it.
+Effect revoke_foreign_tokens(Pass& pass);
 
 // objects.cpp
 /// Nothing when both are as they should be. An object of that name that is somebody else's is left

@@ -1,5 +1,7 @@
 #include "decide_access.hpp"
 
+#include "../configuration/decide_traits.hpp"
+
 #include <algorithm>
 #include <set>
 
@@ -86,15 +88,8 @@ std::string access_policy_text(const kube::Object& access, const Grant& grant) {
 
 /// A policy for such a folder would open every namespace's, should the mount become version 2.
 bool is_endpoint_of_version_2(std::string_view folder) {
-  const std::set<std::string_view> endpoints{"config",
-                                             "data",
-                                             "delete",
-                                             "destroy",
-                                             "detailed-metadata",
-                                             "metadata",
-                                             "subkeys",
-                                             "undelete"};
-  return endpoints.contains(folder.substr(0, folder.find('/')));
+  return is_one_of(folder.substr(0, folder.find('/')),
+                   "config data delete destroy detailed-metadata metadata subkeys undelete");
 }
 
 /// People copy secret/data/... from a policy. A namespace that is called data is no such mistake.
@@ -214,6 +209,19 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
                 {"token_ttl", kTokenSeconds},
                 {"token_max_ttl", kLongestTokenSeconds}};
   return grant;
+}
+
+bool is_foreign_token(const kube::Object& token, const kube::Object& role) {
+  const auto given = words_of(kube::at(role, {"token_policies"}));
+  const auto is_given = [&given](const auto& one) {
+    return one == "default" || one == given.at(0);
+  };
+  return !role.empty() &&
+         kube::text_at(token, {"path"}).starts_with(fmt::format("auth/{}/", api::kAccessMount)) &&
+         (!kube::text_at(token, {"display_name"})
+               .ends_with(kube::text_at(role, {"bound_subject"})) ||
+          kube::number_at(token, {"creation_ttl"}) > kTokenSeconds ||
+          !std::ranges::all_of(words_of(kube::at(token, {"policies"})), is_given));
 }
 
 }  // namespace baokeeper::management

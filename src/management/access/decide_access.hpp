@@ -38,6 +38,8 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
                                           const api::AccessRules& rules,
                                           const Mounts& mounts,
                                           std::string_view own_former = {});
+/// Whether that role has issued a token which it would not issue as `role` declares it.
+bool is_foreign_token(const kube::Object& token, const kube::Object& role);
 
 // decide_policy_name.cpp
 /// On the ConfigMap of an access whose policy has the UID in its name.

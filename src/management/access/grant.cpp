@@ -43,31 +43,19 @@ Effect write_grant(Pass& pass, const Batch& batch, Grant grant) {
   const auto was = co_await keep_as_wanted(
       pass, fmt::format("{}/role/{}", access_mount(), grant.role_name), grant.role, batch.role);
   CO_RETURN_IF_ERROR(was);
-  // A token keeps the policies that its role had. Earlier ones of this access are deleted.
-  const auto is_foreign = [&grant](const std::string& policy) {
-    return access_of_policy(policy) != access_of_policy(grant.policy_name);
-  };
-  if (std::ranges::any_of(words_of(kube::at(*was, {"token_policies"})), is_foreign)) {
-    pass.event(told("DriftCorrected",
-                    "Role {} of an access had other policies. Its tokens are revoked.",
-                    grant.role_name));
-    co_return co_await revoke_tokens(pass, access_mount(), grant.role_name);
+  if (!was->empty()) {
+    pass.memory.access.repaired[grant.role_name] = grant.role;
   }
   co_return Done{};
 }
 
 async::Task<Outcome> grant_one(Pass& pass, const Batch& batch, kube::Object access) {
   const ObjectKey key = kube::key_of(access);
-  if (batch.obstacle && !pass.memory.access.allowed_known) {
-    co_return *batch.obstacle;
-  }
-  if (!batch.rules || !pass.memory.access.entries[key].allowed) {
+  AccessMemory& memory = pass.memory.access;
+  if ((memory.allowed_known || !batch.obstacle) && (!batch.rules || !memory.entries[key].allowed)) {
     co_return namespace_not_allowed(*pass.cluster, key.namespace_);
   }
-  if (batch.obstacle) {
-    co_return *batch.obstacle;
-  }
-  AccessMemory& memory = pass.memory.access;
+  CO_RETURN_IF_PROBLEM(batch.obstacle);
   if (!memory.policies_listed || memory.in_doubt.contains(key)) {
     co_return Outcome{"ClusterBusy",
                       "The operator cannot tell yet which policy in OpenBao belongs to this "
@@ -183,6 +171,25 @@ async::Task<void> grant_accesses(Pass& pass,
     work.obstacle = co_await prepare_batch(pass, work);
   }
   co_await side_by_side(pass, grant_some, work);
+}
+
+Effect revoke_foreign_tokens(Pass& pass) {
+  const auto accessors = co_await pass.list("auth/token/accessors");
+  CO_RETURN_IF_ERROR(accessors);
+  for (const std::string& accessor : *accessors) {
+    const auto token = co_await look_up_issued(pass, {}, accessor);
+    CO_RETURN_IF_ERROR(token);
+    const std::string_view name = kube::text_at(*token, {"meta", "role"});
+    if (is_foreign_token(*token, kube::object_at(pass.memory.access.repaired, {name}))) {
+      const auto ended = co_await end_credential(pass, {}, Makes::Token, accessor);
+      CO_RETURN_IF_ERROR(ended);
+      pass.event(told("DriftCorrected",
+                      "Role {} of an access was changed, and a token that it gave then is revoked.",
+                      name));
+    }
+  }
+  pass.memory.access.repaired.clear();
+  co_return Done{};
 }
 
 }  // namespace baokeeper::management

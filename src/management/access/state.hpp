@@ -49,6 +49,7 @@ struct AccessMemory {
   /// which also has the accesses whose policy was kept without a look at them.
   bool policies_listed = false;
   std::set<ObjectKey> in_doubt;
+  kube::Object repaired;  // the roles, by name, whose tokens are still to be checked
   /// When those that are not granted are tried again.
   Retry retry;
 

@@ -167,8 +167,6 @@ async::Task<void> compare_configuration(Pass& pass,
   memory.retry.later(pass.now());
   memory.retry = written && outcome.good() ? Retry{pass.now() + kCompareEvery} : memory.retry;
   memory.retry = run.due == async::TimePoint::max() ? memory.retry : Retry{run.due};
-  memory.leaves_items = std::ranges::any_of(
-      run.lines, [](const Line& line) { return !line.deletes && !line.retains; });
 }
 
 /// Where a quota lets only a part through, an edit comes first, and then what has waited longest.
@@ -213,16 +211,10 @@ async::Task<void> reconcile_configurations(Pass& pass) {
        declarations.of_cluster(pass.cluster->key, kube::kOpenBaoConfigurations)) {
     keys.push_back(cached->key());
   }
-  std::erase_if(memories, [&](const auto& one) {
-    const bool is_gone = std::ranges::find(keys, one.first, &ObjectKey::name) == keys.end();
-    if (is_gone && one.second.leaves_items) {
-      pass.event(told("LeftBehind",
-                      "OpenBaoConfiguration {} is deleted. Its items without deletionPolicy "
-                      "stay in OpenBao, and are no longer watched.",
-                      one.first));
-    }
-    return is_gone;
-  });
+  pass.memory.looks_for_gone |=
+      0 < std::erase_if(memories, [&keys](const auto& one) {
+        return std::ranges::find(keys, one.first, &ObjectKey::name) == keys.end();
+      });
   std::erase_if(pass.memory.progress,
                 [&memories](const auto& one) { return !memories.contains(one.first); });
   sort_by_urgency(pass, keys);
@@ -244,6 +236,10 @@ async::Task<void> reconcile_configurations(Pass& pass) {
     if (!pass.stopped) {
       pass.requeue_at(memory.retry.at);
     }
+  }
+  if (pass.memory.looks_for_gone && !pass.stopped) {
+    const auto done = co_await report_gone_configurations(pass, owners_of(pass));
+    pass.memory.looks_for_gone = !done;
   }
   if (pass.memory.access.retry.at == async::TimePoint() && !pass.stopped) {
     co_await reconcile_accesses(pass);

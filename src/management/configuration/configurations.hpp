@@ -3,7 +3,6 @@
 #pragma once
 
 #include "../pass.hpp"
-#include "../report.hpp"
 #include "names/names.hpp"
 
 namespace baokeeper::management {
@@ -65,11 +64,12 @@ std::vector<Line> lines_that_have_left(const Comparison& run, std::vector<Line> 
 async::Task<void> remove_left(Comparison& run);
 /// Adds a line for each item that has left and is still there, or that a restore has brought back.
 async::Task<void> find_left_behind(Comparison& run);
+/// A deleted object has no status, so the cluster gets an Event about what is left of it.
+Effect report_gone_configurations(Pass& pass, Owners owners);
 
 // finalizer.cpp
-/// Before anything is deleted. Another manifest may get the item a moment later. `kubectl delete
-/// -f` and the deletion of a namespace take the cluster a moment later, and its data must then
-/// stay.
+/// Before anything is deleted: another manifest may get the item a moment later, or the cluster may
+/// go too, as with `kubectl delete -f`. Its data must then stay as it was.
 inline constexpr std::chrono::seconds kDeletionGrace{10};
 
 /// Writes only where that changes something.

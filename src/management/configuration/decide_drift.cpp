@@ -161,7 +161,16 @@ bool has_narrowed(const WriteView& before, const WriteView& after, const Outcome
   };
   const bool was_undone = is_one_of(before.line.outcome.reason, "UndeclaredChange Drifted") &&
                           outcome.good() && before.line.applied == before.item.digest;
-  return before.live && after.live && (was_undone || std::ranges::any_of(*after.live, narrows));
+  if (!before.live || !after.live) {
+    return false;
+  }
+  // All else about a group or an entity takes effect at once.
+  const bool has_lost_alias =
+      !is_wider("policies", aliases_besides({}, *before.live), aliases_besides({}, *after.live));
+  return after.mount == "identity"
+             ? has_lost_alias || (was_undone && before.line.outcome.message.find(kAliasesField) !=
+                                                    std::string::npos)
+             : was_undone || std::ranges::any_of(*after.live, narrows);
 }
 
 std::set<std::string> hashes_of_fields(const Item& item) {

@@ -90,16 +90,6 @@ std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
   return std::nullopt;
 }
 
-std::set<std::string> Endpoint::ignored_among(const kube::Object& given) const {
-  std::set<std::string> ignored;
-  for (const auto& field : given) {
-    if (!open && !fields.contains(field.key())) {
-      ignored.emplace(field.key());
-    }
-  }
-  return ignored;
-}
-
 kube::json::value Endpoint::default_of(std::string_view field) const {
   constexpr std::int64_t kLongestSeconds = 1'000'000'000;  // some defaults are given in nanoseconds
   const kube::Object& schema = kube::object_at(fields, {field});

@@ -104,20 +104,18 @@ bool shows_setting(const Mount& mount, std::string_view name, const kube::json::
 }
 
 kube::json::value reset_of(std::string_view name) {
-  if (name.ends_with("_ttl")) {
-    return "system";
-  }
   if (name == kLockout) {
     return whole_lockout({});
   }
   if (is_list_setting(name)) {
     return kube::json::array();
   }
-  if (name == "token_type") {
-    return "default-service";
-  }
-  return name == "description" || name == "listing_visibility" ? kube::json::value("")
-                                                               : kube::json::value();
+  static const kube::Object kTexts{{"default_lease_ttl", "system"},
+                                   {"max_lease_ttl", "system"},
+                                   {"token_type", "default-service"},
+                                   {"description", ""},
+                                   {"listing_visibility", ""}};
+  return kube::at(kTexts, {name});
 }
 
 kube::Object enable_request(const Item& item) {

@@ -78,11 +78,7 @@ PolicyStep decide_policy(const Item& item,
   return step;
 }
 
-Line whole_policy() {
-  Line line;
-  line.fields = {kPolicySettings.begin(), kPolicySettings.end()};
-  return line;
-}
+Line whole_policy() { return {.fields = {kPolicySettings.begin(), kPolicySettings.end()}}; }
 
 OtherFields other_settings(const Item& item, const Line& line, const kube::Object& shown) {
   OtherFields others;

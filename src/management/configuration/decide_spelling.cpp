@@ -49,11 +49,9 @@ constexpr std::string_view kChosenValues = R"({
 
 constexpr std::string_view kProviderPath = "identity/oidc/provider/";
 
-bool is_omitted_when_empty(std::string_view field) {
-  return is_one_of(field,
-                   "audience base_url bound_cidrs credential_config length password_policy "
-                   "poll_interval token_bound_cidrs token_num_uses");
-}
+constexpr std::string_view kOmittedWhenEmpty =
+    "audience base_url bound_cidrs credential_config length password_policy poll_interval "
+    "token_bound_cidrs token_num_uses";
 
 /// OpenBao keeps these in lower case, or in a case of its own.
 bool ignores_case_of(const WriteView& view, std::string_view field) {
@@ -116,15 +114,6 @@ bool is_plain_text(const WriteView& view, std::string_view field) {
          !is_one_of(
              field.substr(field.rfind('_') + 1),
              "after buffer duration expiry interval lease lifetime max period time timeout ttl");
-}
-
-bool is_number(const value& text) {
-  return text.get_string().find_first_not_of("0123456789") == kube::json::string::npos;
-}
-
-/// OpenBao sorts many of the other lists.
-bool is_ordered(std::string_view field) {
-  return field.ends_with("_statements") || field == "manual_chain";
 }
 
 /// A map may also be written as a list of maps, as a list of KEY=VALUE, or as a text with JSON.
@@ -226,7 +215,7 @@ const value* shown_value(const WriteView& view, std::string_view field) {
   }
   const value* shown = value_in(view, *view.live, field);
   const bool is_empty = view.record.seen.contains(std::string(field)) ||
-                        is_omitted_when_empty(field) ||
+                        is_one_of(field, kOmittedWhenEmpty) ||
                         kube::at(*view.live, {fmt::format("{}_set", field)}) == false;
   return shown == nullptr && is_empty ? &kOmitted : shown;
 }
@@ -263,8 +252,8 @@ bool agrees(const WriteView& view,
   if (shown.is_object()) {
     return is_same_map(field, as_map(wanted), shown);
   }
-  if (is_ordered(field) && wanted.is_array()) {
-    return words_of(wanted) == words_of(shown);
+  if ((field.ends_with("_statements") || field == "manual_chain") && wanted.is_array()) {
+    return words_of(wanted) == words_of(shown);  // OpenBao sorts many of the other lists
   }
   if (view.item.name.starts_with("sys/quotas/") && wanted.is_string() &&
       shown == value(std::string(wanted.get_string()) + "/")) {
@@ -283,6 +272,9 @@ bool agrees(const WriteView& view,
   if (field == "issuer" && view.item.name.starts_with(kProviderPath)) {
     return is_zero(wanted) || wanted == as_written(view, field, shown);
   }
+  const auto is_number = [](const value& text) {
+    return text.get_string().find_first_not_of("0123456789") == std::string::npos;
+  };
   if (is_plain_text(view, field) && wanted.is_string() && shown.is_string() &&
       is_number(wanted) != is_number(shown)) {
     return false;  // "60" is not "1m" there

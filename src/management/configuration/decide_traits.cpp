@@ -104,12 +104,9 @@ bool sounds_like_generating(std::string_view rest) {
 }
 
 /// Nothing says what the paths of another secrets engine hold, so each of them may hold a key.
-bool is_known_engine(const Mount& mount) {
-  return mount.path.starts_with("auth/") ||
-         is_one_of(mount.type(),
-                   "transit totp ssh pki system ns_system identity ns_identity database ldap "
-                   "openldap kubernetes rabbitmq aws azure gcp consul nomad");
-}
+constexpr std::string_view kKnownEngines =
+    "transit totp ssh pki system identity database ldap openldap kubernetes rabbitmq aws azure gcp "
+    "consul nomad";
 
 std::string rotated_settings(const Mount& mount, std::string_view path) {
   if (mount.type() == "aws") {
@@ -171,7 +168,6 @@ bool is_at(const Mount& mount,
 }
 
 PathTraits traits_of(const Mount& mount, std::string_view path) {
-  const std::string_view type = mount.type();
   const std::string_view rest = path.substr(mount.path.size() + 1);
   const auto at = [&](std::string_view types, std::string_view patterns) {
     return is_at(mount, path, types, patterns);
@@ -187,7 +183,8 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
   traits.rotates = rotates_password(path) ? rotated_settings(mount, path) : "";
   traits.makes = fact_of(kMakers, mount, path);
   traits.only_in_answer = fact_of(kAnswers, mount, path);
-  if (mount.path.starts_with("auth/") && at("*", "login login/* cel/login")) {
+  const bool is_auth = mount.path.starts_with("auth/");
+  if (is_auth && at("*", "login login/* cel/login")) {
     traits.makes = Makes::Token;
     traits.only_in_answer = "client_token";
   }
@@ -216,21 +213,20 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
   }
   traits.takes_plugin_fields = at("database", "config/+");
   traits.corrected_fields = kube::parse_or_null(fact_of(kCorrections, mount, path)).as_object();
-  const bool is_auth = mount.path.starts_with("auth/");
   if (traits.takes_plugin_fields || (at("ldap openldap", "config") && !is_auth)) {
     traits.passwords = Passwords::Rotated;
   } else if (at("aws azure gcp", "config config/root config/client")) {
     traits.passwords = Passwords::RotatedAndReplaced;
-  } else if (type == "userpass" || at("ldap", "config")) {
+  } else if (at("userpass", "*") || at("ldap", "config")) {
     traits.passwords = Passwords::Kept;
   }
   // After a rotation, OpenBao is the only one who knows that password.
   const bool has_password =
       traits.passwords == Passwords::Rotated || traits.passwords == Passwords::RotatedAndReplaced ||
       (!is_auth && at("*", "static-role/* static-roles/* static-account/* library/+"));
-  traits.holds_data = !is_known_engine(mount) || has_password || at("transit totp", "keys/+") ||
-                      !traits.data_listed_at.empty() || at("ssh", "config/ca issuer/+") ||
-                      at("pki", "issuer/+ key/+");
+  traits.holds_data = (!is_auth && !at(kKnownEngines, "*")) || has_password ||
+                      at("transit totp", "keys/+") || !traits.data_listed_at.empty() ||
+                      at("ssh", "config/ca issuer/+") || at("pki", "issuer/+ key/+");
   return traits;
 }
 

@@ -99,8 +99,6 @@ struct Endpoint {
 
   /// UnknownField for the first name that it does not take. `where`: the field of the manifest.
   std::optional<Outcome> why_unknown(const kube::Object& given, std::string_view where) const;
-  /// The fields that would have no effect. An open endpoint may use any.
-  std::set<std::string> ignored_among(const kube::Object& given) const;
   /// What resets a field that has left the manifest; null where the schema lacks it.
   kube::json::value default_of(std::string_view field) const;
 };

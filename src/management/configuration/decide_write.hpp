@@ -32,7 +32,7 @@ struct Record {
   Hashes delivered;                  // values of the answer that went into a Secret
   std::string made;                  // the ID of an issuer, or of its key; or an accessor
   std::string replaced;              // ... and of the one before it
-  std::set<std::string> earlier;     // all CAs that it has made before this one
+  std::set<std::string> earlier;     // its CAs before this one; the members of a former alias
   std::set<std::string> ended_keys;  // of those of its CAs whose deletion has begun
   std::string ended;        // the accessor of the secret ID or token that its deletion has ended
   std::string narrowed;     // when the role last lost a right, while older tokens or leases are out
@@ -214,7 +214,6 @@ std::optional<Outcome> why_it_is_not_sent(const WriteView& view);
 /// Under Report, for a request whose effect cannot be read.
 Outcome cannot_be_read_first();
 
-// decide_enforcement.cpp
 /// The enforcements, and all groups, entities and aliases if an enforcement names any of those.
 std::vector<Item> protections_among(const std::vector<Item>& items);
 

@@ -11,6 +11,9 @@ namespace baokeeper::management {
 namespace {
 
 constexpr std::size_t kMostRemembered = 256;
+/// No path begins with #, so no item has these records. The second has the names of the others.
+constexpr const char* kOfConfiguration = "#deleted/";
+constexpr const char* kOfAll = "#configurations";
 
 async::Task<Result<bool>> has_write(Pass& pass, Line line, Mount mount) {
   WriteView view{
@@ -114,8 +117,8 @@ Problem why_it_is_listed(Comparison& run, Line& line, bool is_deleted) {
                   "with a deletionPolicy and remove it again."};
   }
   const auto mounts = co_await run.mounts_of(line);
-  const Mount* mount = mounts && line.kind == Kind::Write ? (*mounts)->serving(line.name) : nullptr;
-  if (mount == nullptr) {
+  const Mount* mount = mounts ? (*mounts)->serving(line.name) : nullptr;
+  if (mount == nullptr || mount->path == "identity") {
     co_return std::nullopt;
   }
   line.left_at = line.left_at.value_or(run.pass.wall_now());
@@ -175,8 +178,8 @@ async::Task<void> remove_left(Comparison& run) {
 
 async::Task<void> find_left_behind(Comparison& run) {
   run.deleted = worth_remembering(run);
-  // No path begins with #, so no item has this record.
-  const std::string key = "#deleted/" + run.declared.ref().key.name;
+  const std::string name = run.declared.ref().key.name;
+  const std::string key = kOfConfiguration + name;
   const auto stored = co_await read_record(run.pass, key);
   const Record record = stored ? *stored : Record();
   std::map<Place, Line> open;
@@ -218,10 +221,45 @@ async::Task<void> find_left_behind(Comparison& run) {
   }
   // A manifest of an earlier release gets its list with its next write.
   const bool lists = !record.items.empty() || run.pass.writes != run.writes_before;
-  if (stored && (now.seen != record.seen || (lists && now.items != record.items))) {
-    // After a failure, the next comparison looks for those items again.
+  const bool differs = stored && (now.seen != record.seen || (lists && now.items != record.items));
+  // After a failure, the next comparison looks for those items again.
+  if (differs) {
     [[maybe_unused]] const auto written = co_await write_record(run.pass, key, std::move(now));
   }
+  if (differs || (!record.items.empty() && !run.declared.observed())) {
+    auto all = co_await read_record(run.pass, kOfAll);
+    if (all && all->seen.insert(name).second) {
+      all->exists = true;
+      [[maybe_unused]] const auto written = co_await write_record(run.pass, kOfAll, *all);
+    }
+  }
+}
+
+Effect report_gone_configurations(Pass& pass, Owners owners) {
+  auto all = co_await read_record(pass, kOfAll);
+  CO_RETURN_IF_ERROR(all);
+  for (const std::string& name : std::set(all->seen)) {
+    const ObjectKey key{pass.cluster->key.namespace_, name};
+    if (pass.services.declarations.find(kube::kOpenBaoConfigurations, key) != nullptr) {
+      continue;
+    }
+    const auto record = co_await read_record(pass, kOfConfiguration + name);
+    CO_RETURN_IF_ERROR(record);
+    std::vector<Line> left = read_lines(record->items);
+    std::erase_if(left, [&owners](const Line& line) { return owners.declares(line); });
+    all->seen.erase(name);
+    const auto written = co_await write_record(pass, kOfAll, *all);
+    CO_RETURN_IF_ERROR(written);
+    if (!left.empty()) {
+      pass.event(told("LeftBehind",
+                      "OpenBaoConfiguration {} is deleted, and OpenBao still has {} of its items, "
+                      "such as {}. Apply an empty one of that name to list them.",
+                      name,
+                      left.size(),
+                      left.back().text()));
+    }
+  }
+  co_return Done{};
 }
 
 }  // namespace baokeeper::management

@@ -77,19 +77,16 @@ Problem read_fields(Comparison& run, WriteView& view, Mount mount) {
 
 Problem read_endpoint(Comparison& run, WriteView& view, bool is_in_kv) {
   Pass& pass = run.pass;
-  if (view.traits.kv_version != 0) {
-    view.endpoint.readable = true;
-    co_return std::nullopt;
-  }
   // OpenBao takes a request for the schema of a login for an attempt to log in.
-  if (view.traits.makes == Makes::Token) {
+  if (view.traits.kv_version != 0 || view.traits.makes == Makes::Token) {
+    view.endpoint.readable = view.traits.kv_version != 0;
     co_return std::nullopt;
   }
   const auto listed = listed_item(view.item.name);
   const auto document =
       co_await pass.schema(view.item.root() + (listed ? listed->collection : view.item.name));
-  if (!document && !document.is(ErrorKind::NotFound)) {
-    co_return refused_by_openbao("read the schema", document.error());
+  if (!document.is(ErrorKind::NotFound)) {
+    CO_REFUSE_IF_ERROR(document, "read the schema");
   }
   view.endpoint = document ? Endpoint(*document, view.traits) : Endpoint();
   view.endpoint.readable |= listed.has_value();
@@ -237,9 +234,8 @@ Problem observe_write(Comparison& run, WriteView& view) {
                    older);
   }
   auto read = co_await take_record_back(run.pass, view);
-  if (read) {
-    read = co_await read_live(run.pass, view);
-  }
+  CO_REFUSE_IF_ERROR(read, "write its record");
+  read = co_await read_live(run.pass, view);
   if (read && view.traits.kv_version == 2) {
     read = co_await read_secret_version(run, view);
   }

@@ -192,7 +192,8 @@ bool has_moved_to_its_whole(const Owners& owners, const Mount& mount, const Line
 /// OpenBao needs such an item, a database's connection for one, to end the leases of its mount.
 Problem why_leases_need_it(Comparison& run, Line line, Mount mount) {
   for (const Line& other : run.left) {
-    if (line.kind != Kind::Write || !is_within(other, {Kind::Mount, line.ns, mount.path})) {
+    if (line.kind != Kind::Write || mount.path == "identity" ||
+        !is_within(other, {Kind::Mount, line.ns, mount.path})) {
       continue;
     }
     const auto issued = co_await find_issued(run.pass, other, mount, run.pass.wall_now());

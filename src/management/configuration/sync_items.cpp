@@ -187,9 +187,11 @@ std::optional<Outcome> Comparison::check_fields(const Endpoint& endpoint,
   if (text_at(declared.object, schema::kOpenBaoConfiguration.spec.unknownFields) != "Ignore") {
     return endpoint.why_unknown(given, where);
   }
-  for (const std::string& field : endpoint.ignored_among(given)) {
-    given.erase(field);
-    ignored.insert(fmt::format("{}.{}", where, field));
+  for (const auto& field : kube::Object(given)) {
+    if (!endpoint.open && !endpoint.fields.contains(field.key())) {
+      given.erase(field.key());
+      ignored.insert(fmt::format("{}.{}", where, std::string_view(field.key())));
+    }
   }
   return std::nullopt;
 }

@@ -23,7 +23,7 @@ Problem find_missing_policy(Comparison& run, const WriteView& view) {
   const auto known = co_await run.pass.list(view.item.root() + "sys/policies/acl");
   CO_REFUSE_IF_ERROR(known, "list the policies");
   for (const std::string& name : names) {
-    if (name != "default" && std::ranges::find(*known, name) == known->end()) {
+    if (name != "default" && std::ranges::count(*known, name) == 0) {
       co_return told("PolicyMissing",
                      "OpenBao has no policy {}. Declare it in spec.policies, correct its name, or "
                      "set allowMissingPolicies.{}",
@@ -144,8 +144,13 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   if (step.sends) {
     CO_RETURN_IF_PROBLEM(co_await why_it_waits(run, view, step.once));
   }
-  const bool replaces_unknown_id = step.sends && view.traits.makes == Makes::CustomSecretId &&
-                                   view.live && view.record.made.empty();
+  if (step.sends && view.traits.makes == Makes::CustomSecretId && view.live &&
+      view.record.made.empty()) {
+    run.event(view.item,
+              {"WriteWarning",
+               "The secret ID before this one may still log in, because its accessor was not "
+               "recorded. Destroy it at the role's secret-id/destroy."});
+  }
   auto writing =
       step.sends ? send_write(run, view, step) : store_record(run.pass, view, step.record);
   const auto done = co_await std::move(writing);
@@ -167,12 +172,6 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   }
   if (!step.sends && !step.outcome.good() && step.outcome.reason != "ValueNotTaken") {
     co_return step.outcome;
-  }
-  if (replaces_unknown_id) {
-    run.event(view.item,
-              {"WriteWarning",
-               "The secret ID before this one may still log in, because its accessor was not "
-               "recorded. Destroy it at the role's secret-id/destroy."});
   }
   line.applied = view.item.digest;
   if (std::exchange(line.revision, std::string(view.revision())) != view.revision()) {
@@ -220,7 +219,7 @@ async::Task<Outcome> sync_all_of(Comparison& run,
   const bool has_aliases =
       declared_aliases(view.item) || former_fields(view).contains(std::string(kAliasesField));
   const Outcome outcome = co_await sync_fields(run, view, line);
-  if (listed_item(view.item.name) && view.live) {
+  if (view.mount == "identity" && view.live) {
     line.uuid = kube::text_at(*view.live, {"id"});
   }
   if (!outcome.good() || taken) {
@@ -247,18 +246,29 @@ async::Task<Outcome> watch_write(
   Record record =
       view.record.exists ? view.record : record_after(view, {.record = record_of_manifest(view)});
   record.baseline = line.baseline;
+  // OpenBao drops the member of an external group only when it logs in at the alias's mount.
+  std::set<std::string> members;
+  read_into(members, kube::at(*view.live, {"member_entity_ids"}));
   if (has_narrowed(before, view, outcome)) {
     record.narrowed = format_rfc3339(run.pass.wall_now());
+    record.earlier = members;
     run.pass.memory.issued.erase(view.item.key());
   }
+  std::erase_if(record.earlier, [&members](const auto& id) { return !members.contains(id); });
   if (const auto time = parse_rfc3339(record.narrowed)) {
     const auto issued =
-        co_await find_issued(run.pass, view.item, {view.mount, {{"type", view.mount_type}}}, *time);
+        co_await find_issued(run.pass, line, {view.mount, {{"type", view.mount_type}}}, *time);
     outcome = issued ? outcome.and_also(*issued) : outcome;
     record.narrowed = issued ? record.narrowed : "";
   }
+  if (!record.earlier.empty()) {
+    outcome = outcome.and_also({"LeftBehind",
+                                "It keeps the members of its former alias. Delete the group in "
+                                "OpenBao, and the operator makes it again without them."});
+  }
   // An item of an earlier release gets its baseline with the next write to its record.
-  if (view.record != before.record || !view.record.baseline.empty() || !record.narrowed.empty()) {
+  if (view.record != before.record || !view.record.baseline.empty() || !record.narrowed.empty() ||
+      !record.earlier.empty()) {
     const auto stored = co_await store_record(run.pass, view, std::move(record));
     CO_REFUSE_IF_ERROR(stored, "write its record");
   }

@@ -60,11 +60,10 @@ Answer register_secret_id(Pass& pass, const WriteView& view, kube::Object body);
 Problem end_former_credential(Pass& pass, WriteView& view);
 /// `item`: the write that has made it.
 Effect end_credential(Pass& pass, Place item, Makes kind, std::string accessor);
-/// LeftBehind while a token or lease is out that the role or user at `item` issued before `time`.
-Problem find_issued(Pass& pass, Place item, Mount mount, api::WallTime time);
-/// Empty where it has ended.
-Answer look_up_token(Pass& pass, std::string root, std::string accessor);
-Effect revoke_tokens(Pass& pass, std::string mount, std::string role);
+/// LeftBehind while a token or lease is out that a role, user or entity got before `time`.
+Problem find_issued(Pass& pass, Line item, Mount mount, api::WallTime time);
+/// A token by its accessor, or a lease. Empty where it has ended.
+Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_token = true);
 
 // authorities.cpp
 /// The issuer that the item has made, or else the one that the mount issues with.

@@ -73,14 +73,19 @@ class Accesses(LiveStory):
         self.assert_cut_off(second)
         self.restore(snapshot, first)
 
-    def test_all_that_a_person_changes_is_reset_and_tokens_with_other_policies_end(self):
+    def test_all_that_a_person_changes_is_reset_and_the_tokens_of_that_change_end(self):
         self.begin_with_secrets()
         role, mount = f"auth/jwt-apps/role/{self.namespace}.shop", "sys/auth/jwt-apps/tune"
         policy = "sys/policies/acl/" + self.ask("GET", role)["token_policies"][0]
         settings = lambda: {path: {name: value for name, value in self.ask("GET", path).items() if name not in ("version", "modified")}
                             for path in (role, policy, mount, "auth/jwt-apps/config")}
-        before = settings()
+        before, own = settings(), self.logged_in()
+        accesses.make_tenant(self.namespace, "other")
         with world.without_operator():
+            self.ask("POST", role, {"role_type": "jwt", "bound_subject": f"system:serviceaccount:{self.namespace}:other"})
+            other = self.access.application()
+            self.assertEqual(other.log_in_as(self.namespace, "other"), 200)
+            self.ask("POST", role, {"role_type": "jwt", "bound_subject": before[role]["bound_subject"]})
             self.ask("POST", "sys/policies/acl/wide", {"policy": 'path "secret/*" { capabilities = ["read"] }'})
             self.ask("POST", role, {"role_type": "jwt", "token_policies": ["wide"]})
             wide = self.logged_in()
@@ -91,6 +96,8 @@ class Accesses(LiveStory):
             self.ask("POST", mount, {"max_lease_ttl": "1m", "default_lease_ttl": "1m", "token_type": "batch"})
             self.ask("POST", "auth/jwt-apps/config", {**before["auth/jwt-apps/config"], "jwt_supported_algs": ["EdDSA"], "default_role": "other"})
         until("the wide token to end", lambda: wide.read("new")[0] == 403, 30)
+        until("the other account's token to end", lambda: other.read("db")[0] == 403, 30)
+        self.assertEqual(own.read("db"), (200, "db"))
         empty_alike = lambda all: {(path, name): value or None for path, one in all.items() for name, value in one.items() if value}
         self.assertEqual(empty_alike(settings()), empty_alike(before))
         self.assertEqual(self.logged_in().read("db"), (200, "db"))

@@ -30,6 +30,7 @@ class Remembered(SharedCluster):
         self.use("kv")
         self.declare(policies=[READER])
         self.configuration.remove()
+        self.wait("the Event about its items", lambda: any(f"{self.configuration.name} is deleted" in one["note"] for one in api.items("Event", self.namespace)))
         before = self.raft_index()
         self.configuration = accesses.Configuration(self.vault, "successor")
         self.declare(policies=[READER])

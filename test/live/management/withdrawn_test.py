@@ -2,12 +2,15 @@
 
 import hashlib
 import json
+import tempfile
 import uuid
+from pathlib import Path
 
 from dev.sandbox import world
 from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import NEWER_VERSION
 from dev.stage.services import postgres
+from test.live.management.oidc_provider import SigningKey
 from test.live.management.shared_cluster import ADMIN, READER, SharedCluster, main, write
 
 DELETE = {"deletionPolicy": "Delete"}
@@ -110,6 +113,76 @@ class Withdrawn(SharedCluster):
         self.end_all_tokens()
         self.assertEqual(self.reason(), "InSync")
 
+    def test_the_printed_command_ends_the_tokens_of_a_namespace(self):
+        user = self.bob({"token_policies": ["admin"]})
+        self.ask("POST", "sys/namespaces/team", {})
+        self.addCleanup(self.call, "DELETE", "sys/namespaces/team")
+        self.declare(user, namespace="team")
+        self.assertEqual(self.call("POST", "team/auth/userpass/login/bob", {"password": self.bobs_password}, "")[0], 200)
+        self.declare(self.bob(), namespace="team", reason="LeftBehind")
+        self.assertIn("revoke -namespace=team -prefix auth/userpass/login/bob,", self.assert_state(USER, "LeftBehind"))
+        self.ask("POST", "team/sys/leases/revoke-prefix/auth/userpass/login/bob", {"sync": True})
+        self.compare()
+        self.assertEqual(self.reason(), "InSync")
+
+    def test_a_longer_deny_list_narrows(self):
+        role = lambda *denied: write("auth/token/roles/ci", {"disallowed_policies": list(denied)})
+        self.declare(role("reader"))
+        self.ask("POST", "auth/token/create/ci", {"policies": ["admin"]})
+        self.declare(role("reader", "admin"), reason="LeftBehind")
+
+    def test_tokens_of_an_entity_that_has_lost_its_alias_are_reported(self):
+        user, path = self.bob(), "identity/entity/name/oncall"
+        oncall = lambda name, *policies: write(path, {"policies": list(policies)}, aliases=[{"mount": "auth/userpass", "name": name}])
+        self.declare(user, oncall("bob", "admin", "reader"))
+        self.assertIsNotNone(self.bobs_policies())
+        self.declare(user, oncall("bob", "admin"), reason="InSync")
+        self.declare(user, oncall("eve", "admin"), reason="LeftBehind")
+        self.assert_state(path, "LeftBehind")
+        self.end_all_tokens()
+        self.assertEqual(self.reason(), "InSync")
+
+    def test_members_of_a_former_alias_are_reported(self):
+        key = SigningKey(Path(self.enterContext(tempfile.TemporaryDirectory())))
+        self.use("auth/jwt", "auth/next=jwt")
+        self.policies = [ADMIN]
+        role = {"role_type": "jwt", "user_claim": "sub", "groups_claim": "groups", "bound_audiences": ["openbao"]}
+        login = [write("auth/jwt/config", {"jwt_validation_pubkeys": [key.public_pem()]}), write("auth/jwt/role/people", role)]
+        group = lambda mount: write(GROUP, {"type": "external", "policies": ["admin"]}, aliases=[{"mount": mount, "name": "Admins"}])
+        policies = lambda *groups: self.log_in("jwt/login", role="people", jwt=key.token(sub="eve", aud="openbao", groups=list(groups)))
+        self.declare(*login, group("auth/jwt"))
+        self.assertEqual(policies("Admins"), ["admin"])
+        self.declare(*login, group("auth/next"), reason="LeftBehind")
+        self.assertEqual(policies(), ["admin"])
+        self.assert_rests()
+        self.ask("DELETE", GROUP)
+        self.compare()
+        self.assertEqual((policies(), self.reason()), ([], "InSync"))
+
+    def test_a_group_that_is_renamed_by_hand_gets_its_name_back(self):
+        self.taken_over_group()
+        own = self.read(GROUP)["id"]
+        self.ask("POST", f"identity/group/id/{own}", {"name": "unwatched"})
+        self.declare(write(GROUP, {"member_entity_ids": []}))
+        self.assertEqual((self.keys("identity/group/name"), self.read(GROUP)["id"]), (["admins"], own))
+        self.assertFalse(self.read(GROUP)["member_entity_ids"])
+
+    def gone_events(self):
+        told = lambda event: event["reason"] == "LeftBehind" and f"{self.configuration.name} is deleted" in event["note"]
+        return [event["note"] for event in api.items("Event", self.namespace) if told(event)]
+
+    def test_what_a_restore_brings_back_of_a_deleted_object_is_told(self):
+        self.declare(write(GROUP, **DELETE))
+        snapshot = self.server.snapshot(self.token)
+        self.configuration.remove()
+        deleted, self.configuration = self.configuration, accesses.Configuration(self.vault, "other")
+        self.declare()
+        self.restore(snapshot)
+        self.configuration = deleted
+        self.assertIn(GROUP, "".join(self.wait("the cluster's Event", self.gone_events)))
+        self.declare(reason="LeftBehind")
+        self.assert_state(GROUP, "LeftBehind")
+
     def test_leases_of_a_narrowed_role_are_reported_and_keep_their_connection(self):
         mount, password = f"db-{uuid.uuid4().hex[:6]}", uuid.uuid4().hex
         self.use(f"{mount}=database")
@@ -151,8 +224,7 @@ class Withdrawn(SharedCluster):
         self.assert_state(USER, "LeftBehind")
         self.assertEqual(self.configuration.item(GROUP), {})
         self.configuration.remove()
-        told = lambda event: event["reason"] == "LeftBehind" and f"{self.configuration.name} is deleted" in event["note"]
-        self.wait("the cluster's Event", lambda: any(map(told, api.items("Event", self.namespace))))
+        self.wait("the cluster's Event", self.gone_events)
 
     def taken_over_group(self):
         member = self.ask("POST", "identity/entity/name/eve", {})["id"]

@@ -214,12 +214,11 @@ Problem check_issuer(Pass& pass, WriteView& view) {
   if (awaits_its_name(view, view.record) && !view.record.made.empty()) {
     Record record = view.record;
     record.replaced.clear();
-    auto done = co_await put_into_service(
-        pass, view, std::string(kube::text_at(*view.live, {"issuer_id"})));
-    if (done) {
-      done = co_await store_record(pass, view, std::move(record));
-    }
+    const std::string id(kube::text_at(*view.live, {"issuer_id"}));
+    auto done = co_await put_into_service(pass, view, id);
     CO_REFUSE_IF_ERROR(done, "make the new issuer the default");
+    done = co_await store_record(pass, view, std::move(record));
+    CO_REFUSE_IF_ERROR(done, "write its record");
   }
   CO_RETURN_IF_PROBLEM(why_it_cannot_issue(*view.live, pass.wall_now()));
   if (view.record.signer.empty() || signer_of(view).empty()) {

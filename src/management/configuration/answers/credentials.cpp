@@ -1,7 +1,5 @@
 // Secret IDs, tokens and leases. The record has the accessor of each that a manifest has made. All
-// keep the rights with which they were issued, whatever happens to their role, so the operator
-// looks for those that are still out. It revokes none for a manifest, because applications use
-// them.
+// keep the rights with which they were issued, so the operator looks for those that are still out.
 #include "../../decide_values.hpp"
 #include "../writes.hpp"
 
@@ -12,18 +10,6 @@ namespace {
 
 /// In one comparison. The next goes on with the others.
 constexpr int kMostLookups = 200;
-
-/// Empty where it has ended.
-Answer look_up_issued(Pass& pass, std::string root, bool is_token, std::string id) {
-  kube::Object body{{is_token ? "accessor" : "lease_id", id}};
-  const auto answer = co_await pass.look_up(
-      root + (is_token ? "auth/token/lookup-accessor" : "sys/leases/lookup"), std::move(body));
-  if (!answer &&
-      (pass.stopped || (!answer.is(ErrorKind::Forbidden) && !answer.is(ErrorKind::Invalid)))) {
-    co_return answer.error();
-  }
-  co_return answer ? kube::object_at(*answer, {"data"}) : kube::Object();
-}
 
 /// Each auth method has its own key for the role or user in a token's metadata.
 bool is_token_of(const kube::Object& token, std::string_view mount, std::string_view name) {
@@ -44,7 +30,7 @@ std::string role_of(const Place& item) {
 /// Of a secret ID, an empty `accessor` stands for any.
 async::Task<Result<bool>> has_credential(Pass& pass, Place item, Makes kind, std::string accessor) {
   if (kind == Makes::Token) {
-    const auto token = co_await look_up_token(pass, item.root(), std::move(accessor));
+    const auto token = co_await look_up_issued(pass, item.root(), std::move(accessor));
     CO_RETURN_IF_ERROR(token);
     co_return !token->empty();
   }
@@ -58,16 +44,25 @@ async::Task<Result<bool>> has_credential(Pass& pass, Place item, Makes kind, std
 
 }  // namespace
 
-Answer look_up_token(Pass& pass, std::string root, std::string accessor) {
-  return look_up_issued(pass, std::move(root), true, std::move(accessor));
+Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_token) {
+  kube::Object body{{is_token ? "accessor" : "lease_id", id}};
+  const auto answer = co_await pass.look_up(
+      root + (is_token ? "auth/token/lookup-accessor" : "sys/leases/lookup"), std::move(body));
+  if (!answer &&
+      (pass.stopped || (!answer.is(ErrorKind::Forbidden) && !answer.is(ErrorKind::Invalid)))) {
+    co_return answer.error();
+  }
+  co_return answer ? kube::object_at(*answer, {"data"}) : kube::Object();
 }
 
-Problem find_issued(Pass& pass, Place item, Mount mount, api::WallTime time) {
-  const bool is_token = mount.path.starts_with("auth/");
+Problem find_issued(Pass& pass, Line item, Mount mount, api::WallTime time) {
+  const bool is_entity = item.name.starts_with("identity/entity/");
+  const bool is_token = is_entity || mount.path.starts_with("auth/");
   const std::string whole = item.kind == Kind::Write ? whole_of(mount, item.name) : "";
   const std::string path = whole.empty() ? item.name : whole;
   if (item.kind != Kind::Write ||
-      !is_at(mount, path, "*", "role/+ roles/+ cel/role/+ users/+ groups/+ certs/+")) {
+      !is_at(
+          mount, path, "*", "role/+ roles/+ cel/role/+ users/+ groups/+ certs/+ entity/name/*")) {
     co_return std::nullopt;
   }
   // No token says which groups of a directory gave it its policies.
@@ -88,36 +83,23 @@ Problem find_issued(Pass& pass, Place item, Mount mount, api::WallTime time) {
       co_return told("LeftBehind",
                      "The operator still looks for tokens or leases with its former rights.");
     }
-    const auto one = co_await look_up_issued(pass, item.root(), is_token, folder + open.back());
+    const auto one = co_await look_up_issued(pass, item.root(), folder + open.back(), is_token);
     CO_REFUSE_IF_ERROR(one, "look up what it has issued");
     const auto issued = parse_rfc3339(kube::text_at(*one, {"issue_time"}));
-    if (issued && *issued < time + std::chrono::seconds{1} &&
-        (!is_token || is_token_of(*one, mount.path, name))) {
+    const bool is_own = is_entity ? kube::at(*one, {"entity_id"}) == kube::json::value(item.uuid)
+                                  : !is_token || is_token_of(*one, mount.path, name);
+    if (issued && *issued < time + std::chrono::seconds{1} && is_own) {
       co_return told("LeftBehind",
-                     "{} from before {} still have its former rights. Wait until they expire, or "
-                     "end all at that path with bao lease revoke -prefix {}{}.",
+                     "{} from before {} still have its former rights. Let them expire, or run bao "
+                     "lease revoke{} -prefix {}, which also ends all others from that path.",
                      is_token ? "Tokens" : "Leases",
                      format_rfc3339(time),
-                     item.root(),
+                     item.ns.empty() ? "" : " -namespace=" + item.ns,
                      is_token ? kube::text_at(*one, {"path"}) : folder);
     }
   }
   pass.memory.issued.erase(item.key());
   co_return std::nullopt;
-}
-
-Effect revoke_tokens(Pass& pass, std::string mount, std::string role) {
-  const auto accessors = co_await pass.list("auth/token/accessors");
-  CO_RETURN_IF_ERROR(accessors);
-  for (const std::string& accessor : *accessors) {
-    const auto token = co_await look_up_token(pass, {}, accessor);
-    CO_RETURN_IF_ERROR(token);
-    if (is_token_of(*token, mount, role)) {
-      const auto ended = co_await end_credential(pass, {}, Makes::Token, accessor);
-      CO_RETURN_IF_ERROR(ended);
-    }
-  }
-  co_return Done{};
 }
 
 Effect read_credential(Pass& pass, WriteView& view) {

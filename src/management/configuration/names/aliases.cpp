@@ -22,10 +22,10 @@ Problem adopt_holder(
   auto done = co_await run.pass.write(
       fmt::format("{}{}/id/{}", view.item.root(), folder, kube::text_at(holder, {"id"})),
       std::move(body));
-  CO_REFUSE_IF_ERROR(done, "rename the one that has its alias");
+  CO_REFUSE_IF_ERROR(done, "give it its name");
   run.event(view.item,
             told("ItemAdopted",
-                 "{} had its alias, and is this item now.",
+                 "{} is this item, and has its name now.",
                  kube::text_at(holder, {"name"})));
   view.line.fields = former.fields;
   view.line.baseline = former.baseline;
@@ -58,6 +58,17 @@ Problem claim_aliases(Comparison& run, WriteView& view) {
                           kube::text_at(*view.live, {"canonical_id"}));
   }
   const std::string kind = view.item.name.starts_with("identity/group/") ? "group" : "entity";
+  const std::string folder = "identity/" + kind;
+  // One that somebody has renamed still grants its rights, so it is the one to put right.
+  if (!view.live && view.corrects && !view.line.uuid.empty() &&
+      view.item.name.starts_with(folder + "/name/")) {
+    const auto own = co_await run.pass.find(view.item.root() + folder + "/id/" + view.line.uuid);
+    CO_REFUSE_IF_ERROR(own, "read it");
+    const std::string name = fmt::format("{}/name/{}", folder, kube::text_at(*own, {"name"}));
+    if (!own->empty() && !run.owners.declares({Kind::Write, view.item.ns, name})) {
+      CO_RETURN_IF_PROBLEM(co_await adopt_holder(run, view, folder, *own, view.line));
+    }
+  }
   for (Alias& alias : view.aliases) {
     if (view.live && !shown_alias(*view.live, alias).empty()) {
       continue;
@@ -68,7 +79,7 @@ Problem claim_aliases(Comparison& run, WriteView& view) {
     CO_REFUSE_IF_ERROR(answer, "look for its alias");
     const kube::Object& holder = kube::object_at(*answer, {"data"});
     const std::string_view name = kube::text_at(holder, {"name"});
-    const Place place{Kind::Write, view.item.ns, fmt::format("identity/{}/name/{}", kind, name)};
+    const Place place{Kind::Write, view.item.ns, fmt::format("{}/name/{}", folder, name)};
     const Line* former = line_at(place, run.left);
     const bool was_ours = former != nullptr || line_at(place, run.deleted) != nullptr;
     const bool is_of_login = name.starts_with("entity_") && shown_aliases(holder).size() == 1 &&
@@ -76,8 +87,8 @@ Problem claim_aliases(Comparison& run, WriteView& view) {
     const bool has_drifted = view.live && view.line.applied == view.item.digest &&
                              view.line.fields.contains(std::string(kAliasesField));
     if (!view.live && (was_ours || is_of_login)) {
-      CO_RETURN_IF_PROBLEM(co_await adopt_holder(
-          run, view, "identity/" + kind, holder, former != nullptr ? *former : Line()));
+      CO_RETURN_IF_PROBLEM(
+          co_await adopt_holder(run, view, folder, holder, former != nullptr ? *former : Line()));
     } else if (was_ours || has_drifted) {
       alias.id = kube::text_at(shown_alias(holder, alias), {"id"});
     } else if (!holder.empty()) {
