@@ -82,8 +82,11 @@ bool is_wider(std::string_view field, const value& before, const value& after) {
   if (before.is_int64() && after.is_int64()) {
     return before.get_int64() > 0 && before.get_int64() < after.get_int64();
   }
-  return !field.starts_with("disallowed") &&
-         (field.ends_with("policies") || (before.is_array() && !is_nothing(before))) &&
+  if (field.starts_with("disallowed")) {
+    return std::ranges::includes(word_set(before), word_set(after));
+  }
+  const bool grants = field == "policies" || field == "token_policies";
+  return (grants || (before.is_array() && !is_nothing(before))) &&
          std::ranges::includes(word_set(after), word_set(before));
 }
 

@@ -221,6 +221,7 @@ bool is_foreign_token(const kube::Object& token, const kube::Object& role) {
          (!kube::text_at(token, {"display_name"})
                .ends_with(kube::text_at(role, {"bound_subject"})) ||
           kube::number_at(token, {"creation_ttl"}) > kTokenSeconds ||
+          kube::number_at(token, {"ttl"}) > kLongestTokenSeconds ||
           !std::ranges::all_of(words_of(kube::at(token, {"policies"})), is_given));
 }
 

@@ -136,7 +136,10 @@ async::Task<void> compare_configuration(Pass& pass,
   }
   run.owners = owners_of(pass);
   run.protections = protections_among(items);
-  pass.manifests_were_edited();  // from now on
+  pass.manifests_were_edited();                             // from now on
+  for (auto& [name, other] : pass.memory.configurations) {  // the edit may be what one waits for
+    other.retry = declared.observed() || other.retry.pause.count() == 0 ? other.retry : Retry();
+  }
   pass.unconfirmed = &declared;
   run.writes_before = pass.writes;
   run.left = lines_that_have_left(run, before);

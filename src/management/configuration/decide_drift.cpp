@@ -46,10 +46,8 @@ std::optional<OtherFields> other_fields(const WriteView& view) {
   kube::Object shown = kube::object_at(*view.live, {"connection_details"});  // any, for its plugin
   for (const auto& field : view.endpoint.fields) {
     const value* is = value_in(view, *view.live, field.key());
-    shown[newest_name(view, field.key())] =
-        is != nullptr
-            ? *is
-            : kube::at(*view.live, {fmt::format("{}_set", std::string_view(field.key()))});
+    const std::string is_set = std::string(field.key()) + "_set";
+    shown[newest_name(view, field.key())] = is != nullptr ? *is : kube::at(*view.live, {is_set});
   }
   if (view.mount == "identity" && !declared_aliases(view.item)) {
     shown[kAliasesField] = aliases_besides(view.owners_aliases, *view.live);
@@ -66,13 +64,10 @@ std::optional<OtherFields> other_fields(const WriteView& view) {
     const std::string field(key);
     if (field != "id" && !view.endpoint.parameters.contains(field) &&
         !names_field(view, view.fields, field) && !names_field(view, view.of_relatives, field)) {
-      OtherField other(
-          field,
-          is,
-          field == kAliasesField ? kube::json::array() : view.endpoint.default_of(field));
+      const value reset = field == kAliasesField ? "" : view.endpoint.default_of(field);
+      OtherField other(field, is, may_be_secret(field) && is.is_bool() ? value() : reset);
       other.is_usual = other.is_usual || has_default(view, field, is);
       other.has_left = former.contains(field);
-      other.reset = may_be_secret(field) && is.is_bool() ? value() : other.reset;
       others.emplace(field, std::move(other));
     }
   }
@@ -143,14 +138,13 @@ Outcome with_other_fields(Outcome outcome,
   }
   // What is sent once is there for people to change.
   const bool is_theirs = flag_at(item.written, schema::kDeclaredWrite.once);
-  return changed.empty() ? outcome
-                         : outcome.and_also(told(
-                               is_theirs ? Reason("Unverified") : Reason("UndeclaredChange"),
-                               "OpenBao has a value of {} that the manifest does not give. Name it "
-                               "with the value that it is to have, or {}.",
-                               fmt::join(changed, ", "),
-                               item.kind == Kind::Write ? "give the item a new revision to reset it"
-                                                        : "undo the change"));
+  const Outcome change = told(
+      is_theirs ? Reason("Unverified") : Reason("UndeclaredChange"),
+      "OpenBao has a value of {} that the manifest does not give. Name it with the value that it "
+      "is to have, or {}.",
+      fmt::join(changed, ", "),
+      item.kind == Kind::Write ? "give the item a new revision to reset it" : "undo the change");
+  return changed.empty() ? outcome : outcome.and_also(change);
 }
 
 bool has_narrowed(const WriteView& before, const WriteView& after, const Outcome& outcome) {

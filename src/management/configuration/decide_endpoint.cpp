@@ -71,15 +71,12 @@ std::optional<Outcome> Endpoint::why_unknown(const kube::Object& given,
                                              std::string_view where) const {
   for (const auto& field : given) {
     const std::string_view name = field.key();
-    if (fields.contains(name)) {
-      continue;
-    }
-    const std::string_view meant = nearest_field(fields, name);
-    if (!meant.empty()) {
+    const std::string_view meant = fields.contains(name) ? name : nearest_field(fields, name);
+    if (meant != name && !meant.empty()) {
       return told(
           "UnknownField", "{}: OpenBao has no field {} here. Write {}.", where, name, meant);
     }
-    if (!open) {
+    if (meant != name && !open) {
       return told("UnknownField",
                   "{}: OpenBao has no field {} here, and would ignore it. Remove it, or set "
                   "spec.unknownFields to Ignore. bao path-help lists those that it has.",

@@ -273,11 +273,6 @@ bool means_no_value(const Error& error, const PathTraits& traits) {
          (error.kind == ErrorKind::Invalid && traits.kv_version == 0);
 }
 
-bool is_unsupported(const Error& error) {
-  constexpr int kMethodNotAllowed = 405;
-  return error.http_status == kMethodNotAllowed;
-}
-
 bool is_password(std::string_view field) {
   return is_one_of(
       field, "password password_hash bindpass private_key secret_key client_secret credentials");

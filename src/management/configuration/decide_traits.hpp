@@ -80,8 +80,8 @@ bool makes_another_each_time(const PathTraits& traits);
 bool rotates_password(std::string_view path);
 /// Whether OpenBao answers a read so where the path has no value.
 bool means_no_value(const Error& error, const PathTraits& traits);
-/// Whether the path has no such operation.
-bool is_unsupported(const Error& error);
+inline constexpr int kMethodNotAllowed = 405;
+inline bool is_unsupported(const Error& error) { return error.http_status == kMethodNotAllowed; }
 
 bool is_password(std::string_view field);
 

@@ -15,26 +15,6 @@ constexpr std::size_t kMostRemembered = 256;
 constexpr const char* kOfConfiguration = "#deleted/";
 constexpr const char* kOfAll = "#configurations";
 
-async::Task<Result<bool>> has_write(Pass& pass, Line line, Mount mount) {
-  WriteView view{
-      .item = {line}, .line = line, .mount = mount.path, .traits = traits_of(mount, line.name)};
-  view.endpoint.readable = true;
-  if (const auto listed = listed_item(line.name)) {
-    view.fields[listed->name_field] = listed->name;
-  }
-  if (view.traits.makes != Makes::Other) {
-    const auto record = co_await read_record(pass, line.key());
-    CO_RETURN_IF_ERROR(record);
-    if (record->made.empty()) {
-      co_return false;
-    }
-    view.record = *record;
-  }
-  const auto read = co_await read_live(pass, view);
-  CO_RETURN_IF_ERROR(read);
-  co_return view.live.has_value();
-}
-
 async::Task<Result<bool>> is_there(Comparison& run, Line line) {
   const auto mounts = co_await run.mounts_of(line);
   if (!mounts) {
@@ -51,7 +31,18 @@ async::Task<Result<bool>> is_there(Comparison& run, Line line) {
   if (mount == nullptr) {
     co_return false;
   }
-  co_return co_await has_write(run.pass, line, *mount);
+  WriteView view{
+      .item = {line}, .line = line, .mount = mount->path, .traits = traits_of(*mount, line.name)};
+  view.endpoint.readable = true;
+  if (const auto listed = listed_item(line.name)) {
+    view.fields[listed->name_field] = listed->name;
+  }
+  const auto record = co_await read_record(run.pass, line.key());
+  CO_RETURN_IF_ERROR(record);
+  view.record = *record;
+  const auto read = co_await read_live(run.pass, view);
+  CO_RETURN_IF_ERROR(read);
+  co_return view.live && (view.traits.makes == Makes::Other || !record->made.empty());
 }
 
 /// All that a later comparison needs of an item that it does not compare.
@@ -102,6 +93,9 @@ std::optional<Outcome> why_removal_waits(Comparison& run, const Line& line, std:
 
 /// Of an item that no manifest has. `is_deleted`: the operator has deleted it, in other data.
 Problem why_it_is_listed(Comparison& run, Line& line, bool is_deleted) {
+  if (const auto own = co_await find_renamed(run, line); own && !own->empty()) {
+    co_return told("LeftBehind", "It stays under the name {}.", kube::text_at(*own, {"name"}));
+  }
   const auto there = co_await is_there(run, line);
   if (is_deleted) {
     CO_REFUSE_IF_ERROR(there, "check that it is still deleted");
@@ -192,7 +186,8 @@ async::Task<void> find_left_behind(Comparison& run) {
   Record now{.exists = true};
   std::set<Place> unchecked;
   for (const Line& line : run.deleted) {
-    if (stored && !record.seen.contains(line.text())) {
+    const Line* left = line_at(line, run.left);  // status may have missed its deletion
+    if (stored && (!record.seen.contains(line.text()) || (left != nullptr && left->deletes))) {
       unchecked.insert(open.emplace(line, line).first->first);
     } else if (!run.owners.declares(line)) {
       now.seen.insert(line.text());

@@ -273,8 +273,8 @@ Problem remove_item(Comparison& run, Line& line) {
   if (*contents == Contents::Gone) {  // transit would refuse to delete it again
     run.deleted.push_back(line);
     const auto forgotten = co_await forget_item(run.pass, line, serving, *record);
-    co_return forgotten ? std::optional<Outcome>()
-                        : refused_by_openbao("delete its record", forgotten.error());
+    CO_REFUSE_IF_ERROR(forgotten, "delete its record");
+    co_return std::nullopt;
   }
   if (*contents == Contents::Protected) {  // every attempt would cost a backup
     co_return told("RefusedByOpenBao",

@@ -210,7 +210,7 @@ Problem check_what_it_made(Comparison& run, WriteView& view, bool existed) {
   co_return co_await sync_secret(run, view);
 }
 
-/// `taken`: why it cannot have one of its aliases. Its other fields are sent all the same.
+/// `taken`: what claim_aliases() has found. The item's fields are sent all the same.
 async::Task<Outcome> sync_all_of(Comparison& run,
                                  WriteView& view,
                                  Line& line,
@@ -219,7 +219,7 @@ async::Task<Outcome> sync_all_of(Comparison& run,
   const bool has_aliases =
       declared_aliases(view.item) || former_fields(view).contains(std::string(kAliasesField));
   const Outcome outcome = co_await sync_fields(run, view, line);
-  if (view.mount == "identity" && view.live) {
+  if (view.mount == "identity" && view.live && !taken) {
     line.uuid = kube::text_at(*view.live, {"id"});
   }
   if (!outcome.good() || taken) {
@@ -289,7 +289,7 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
     CO_RETURN_IF_PROBLEM(why_it_is_another_key(view));
   }
   const auto taken = co_await claim_aliases(run, view);
-  if (taken && (!view.live || view.aliases.empty())) {
+  if (taken && (!view.live || listed_item(item.name))) {
     co_return *taken;
   }
   // A new revision resets what has changed, as if it had left the manifest.

@@ -25,6 +25,8 @@ Effect take_record_back(Pass& pass, WriteView& view);
 // aliases.cpp
 /// Gives each its accessor, and replaces the references in its name.
 Problem resolve_aliases(Comparison& run, WriteView& view);
+/// The group or entity of that line, if it has another name now that no manifest declares.
+Answer find_renamed(Comparison& run, Line line);
 /// Where another group or entity has an alias of the item: that one becomes the item, gives the
 /// alias up, or is named in the outcome.
 Problem claim_aliases(Comparison& run, WriteView& view);
@@ -78,8 +80,7 @@ Effect make_intermediate(Comparison& run, WriteView& view, kube::Object body);
 Effect delete_authorities(Pass& pass, Place item, std::string mount, Record record);
 /// A renewed CA first takes the place of the former one.
 Problem check_issuer(Pass& pass, WriteView& view);
-/// A longer certificate for the key of the default issuer takes its place. `is_new`: this
-/// comparison has imported it.
+/// It may take the place of the default issuer. `is_new`: this comparison has imported it.
 Problem check_imported_issuer(Comparison& run, const WriteView& view, bool is_new);
 /// Tells OpenBao's warning that a certificate ends sooner than was asked for, or that it made
 /// nothing.

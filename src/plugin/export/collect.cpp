@@ -137,7 +137,11 @@ void Collector::read_items(const std::string& folder,
   if (!has_value(replies.back(), "The schema of " + folder, list)) {
     return;
   }
-  const Object fields = request_fields(replies.back().body);
+  Object fields = request_fields(replies.back().body);
+  if (endpoint.type == "transit") {
+    // Of the key's config. Its lowest versions would not fit the new key of another cluster.
+    fields["deletion_allowed"] = Object{{"type", "boolean"}};
+  }
   for (std::size_t i = 0; i + 1 < queries.size(); ++i) {
     if (!has_value(replies[i], queries[i].path, list)) {
       continue;

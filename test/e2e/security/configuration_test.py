@@ -1,5 +1,6 @@
 """OpenBaoConfigurations and OpenBaoAccesses against real servers, whose habits the stories in memory only imitate."""
 
+import json
 import time
 import uuid
 
@@ -66,6 +67,14 @@ class Configurations(StoreStory):
     def index(self):
         return self.vault.leader_endpoint().call("GET", "sys/leader")[1]["raft_committed_index"]
 
+    def items_written(self):
+        """By the audit log: the operator's writes, apart from its logins and to its own records."""
+        lines = api.pod_log(self.namespace, f"{self.vault.name}-0", "openbao").splitlines()
+        entries = [json.loads(line) for line in lines if line.startswith('{"time"') and '"type":"request"' in line]
+        own = lambda entry: "jwt-operator-configuration" in entry.get("auth", {}).get("display_name", "")
+        requests = [entry["request"] for entry in entries if own(entry) and entry["request"]["operation"] in ("create", "update", "delete")]
+        return [one["path"] for one in requests if not one["path"].startswith(("openbao-operator-records/", "openbao-operator-key/hmac/"))]
+
     def compare(self):
         """Gives how many entries a whole comparison adds to the Raft log. The misspelt item comes last, and shows its end."""
         before, last = self.index(), accesses.Configuration(self.vault, "zz-last")
@@ -76,7 +85,7 @@ class Configurations(StoreStory):
         return self.index() - before
 
     def every_kind_of_write(self, version):
-        self.create(version)
+        self.create(version, audit=[{"path": "stdout", "type": "file", "fileOptions": {"filePath": "stdout"}}])
         alice, of_alice = self.password("alice")
         user = {"path": "auth/userpass/users/alice", "data": {"token_policies": ["reader"], "token_ttl": "1h"}, "dataFrom": of_alice}
         reviewer = {"token_reviewer_jwt": self.password("reviewer")[1]["password"]}
@@ -135,11 +144,12 @@ class Configurations(StoreStory):
         exported = Person(self.vault, self.vault.token()).export()
         self.assertEqual(exported.returncode, 0, exported.stderr)
         self.secrets.hear("the export", exported.stdout)
-        manifest, before = yaml.safe_load(exported.stdout), self.index()
+        manifest, before = yaml.safe_load(exported.stdout), self.items_written()
+        self.assertIn("pki/roles/web", before)
         self.assertLessEqual({"auth/jwt/role/ci", "database/config/pg", "pki/roles/web"}, {one["path"] for one in manifest["spec"]["writes"]})
         api.create(manifest)
         accesses.Configuration(self.vault, manifest["metadata"]["name"]).wait_ready(20)
-        self.assertEqual(self.index(), before, "applying the export has written something")
+        self.assertEqual(self.items_written(), before, "applying the export has written something")
 
     def test_every_kind_of_write(self):
         self.every_kind_of_write(VERSION)

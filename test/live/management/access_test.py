@@ -86,6 +86,9 @@ class Accesses(LiveStory):
             other = self.access.application()
             self.assertEqual(other.log_in_as(self.namespace, "other"), 200)
             self.ask("POST", role, {"role_type": "jwt", "bound_subject": before[role]["bound_subject"]})
+            self.ask("POST", role, {"role_type": "jwt", "token_max_ttl": "500h"})
+            renewed = self.logged_in()
+            self.ask("POST", "auth/token/renew", {"token": renewed.token, "increment": "400h"})
             self.ask("POST", "sys/policies/acl/wide", {"policy": 'path "secret/*" { capabilities = ["read"] }'})
             self.ask("POST", role, {"role_type": "jwt", "token_policies": ["wide"]})
             wide = self.logged_in()
@@ -96,7 +99,7 @@ class Accesses(LiveStory):
             self.ask("POST", mount, {"max_lease_ttl": "1m", "default_lease_ttl": "1m", "token_type": "batch"})
             self.ask("POST", "auth/jwt-apps/config", {**before["auth/jwt-apps/config"], "jwt_supported_algs": ["EdDSA"], "default_role": "other"})
         until("the wide token to end", lambda: wide.read("new")[0] == 403, 30)
-        until("the other account's token to end", lambda: other.read("db")[0] == 403, 30)
+        until("the other two tokens to end", lambda: other.read("db")[0] == renewed.read("db")[0] == 403, 30)
         self.assertEqual(own.read("db"), (200, "db"))
         empty_alike = lambda all: {(path, name): value or None for path, one in all.items() for name, value in one.items() if value}
         self.assertEqual(empty_alike(settings()), empty_alike(before))

@@ -97,6 +97,17 @@ class Moving(SharedCluster):
         self.assertEqual((self.read("identity/entity/name/bob"), self.enrol("robert")), (None, False))
         self.assertFalse(self.bobs_login()[1]["auth"].get("identity_policies"))
 
+    def test_an_entity_that_gets_another_manifest_and_name_at_once_keeps_its_totp_key(self):
+        needed = [self.bob(), write(METHOD, {"issuer": "Example"})]
+        self.declare(*needed, entity("bob", aliases=BOBS_ALIAS, **DELETE))
+        self.assertTrue(self.enrol("bob"))
+        self.apply(*needed)
+        other = accesses.Configuration(self.vault, "other")
+        other.apply(writes=[entity("robert", aliases=BOBS_ALIAS, **DELETE)])
+        other.wait_ready()
+        self.configuration.wait_reason("InSync")
+        self.assertFalse(self.enrol("robert"))
+
     def test_an_entity_that_may_have_a_totp_key_is_deleted_after_a_snapshot(self):
         method = write(METHOD, {"issuer": "Example"})
         self.declare(method, entity("bob", **DELETE))
@@ -140,7 +151,7 @@ class Moving(SharedCluster):
         self.assertNotIn(f"{mount}/", self.read("sys/mounts"))
         self.assertFalse(postgres.admits(leased["username"], leased["password"]))
 
-    def test_a_longer_certificate_for_the_same_key_takes_the_name_and_the_default(self):
+    def test_another_certificate_for_the_same_key_takes_the_name_and_the_default(self):
         self.use("pki", "issuing=pki")
         data = {"common_name": "Issuing", "key_type": "ec", "issuer_name": "current"}
         items = [
@@ -149,7 +160,7 @@ class Moving(SharedCluster):
             write("issuing/roles/web", {"allow_any_name": True, "key_type": "ec", "ttl": "50h", "issuer_ref": "current"}),
         ]
         self.declare(*items, reason="CannotIssue")
-        for ttl, status in (("10h", 400), ("100h", 200)):
+        for ttl, status in (("10h", 400), ("100h", 200), ("70h", 200)):
             signed = self.ask("POST", "pki/root/sign-intermediate", {"csr": self.secret("request")["csr"], "ttl": ttl})["certificate"]
             self.declare(*items, write("issuing/intermediate/set-signed", {"certificate": signed}))
             self.assertEqual([self.read(f"issuing/issuer/{name}")["certificate"].strip() for name in ("default", "current")], [signed.strip()] * 2)

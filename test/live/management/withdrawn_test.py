@@ -107,7 +107,13 @@ class Withdrawn(SharedCluster):
     def test_tokens_of_a_deleted_user_are_reported(self):
         self.declare(self.bob({"token_policies": ["admin"]}, **DELETE))
         self.assertEqual(self.bobs_policies(), ["admin"])
-        self.declare(reason="LeftBehind")
+        self.declare(reason="DeletionWaits")
+        waiting = self.configuration.get()["status"]
+        self.configuration.wait_reason("LeftBehind")
+        with world.without_operator():  # as if it had ended between the deletion and its status
+            status = api.path("OpenBaoConfiguration", self.namespace, self.configuration.name, "status")
+            api.must("PATCH", status, {"status": {**waiting, "deleted": None}}, api.MERGE_PATCH)
+        self.compare()
         self.assertIsNone(self.bobs_policies())
         self.assertIn("Tokens", self.assert_state(USER, "LeftBehind"))
         self.end_all_tokens()
@@ -129,7 +135,13 @@ class Withdrawn(SharedCluster):
         role = lambda *denied: write("auth/token/roles/ci", {"disallowed_policies": list(denied)})
         self.declare(role("reader"))
         self.ask("POST", "auth/token/create/ci", {"policies": ["admin"]})
+        self.declare(role(), reason="InSync")
         self.declare(role("reader", "admin"), reason="LeftBehind")
+
+    def test_the_first_entry_of_a_list_that_allowed_all_narrows(self):
+        self.declare(write("auth/token/roles/open"))
+        self.ask("POST", "auth/token/create/open", {"policies": ["admin"]})
+        self.declare(write("auth/token/roles/open", {"allowed_policies": ["default"]}), reason="LeftBehind")
 
     def test_tokens_of_an_entity_that_has_lost_its_alias_are_reported(self):
         user, path = self.bob(), "identity/entity/name/oncall"
@@ -139,6 +151,8 @@ class Withdrawn(SharedCluster):
         self.declare(user, oncall("bob", "admin"), reason="InSync")
         self.declare(user, oncall("eve", "admin"), reason="LeftBehind")
         self.assert_state(path, "LeftBehind")
+        self.declare(user, {**oncall("eve", "admin"), "path": f"{path}-renamed"}, reason="LeftBehind")
+        self.assertIn("Tokens", self.assert_state(f"{path}-renamed", "LeftBehind"))
         self.end_all_tokens()
         self.assertEqual(self.reason(), "InSync")
 
@@ -154,8 +168,10 @@ class Withdrawn(SharedCluster):
         self.assertEqual(policies("Admins"), ["admin"])
         self.declare(*login, group("auth/next"), reason="LeftBehind")
         self.assertEqual(policies(), ["admin"])
+        self.declare(*login, {**group("auth/next"), "path": f"{GROUP}-renamed"}, reason="LeftBehind")
+        self.assertIn("members", self.assert_state(f"{GROUP}-renamed", "LeftBehind"))
         self.assert_rests()
-        self.ask("DELETE", GROUP)
+        self.ask("DELETE", f"{GROUP}-renamed")
         self.compare()
         self.assertEqual((policies(), self.reason()), ([], "InSync"))
 
@@ -166,6 +182,22 @@ class Withdrawn(SharedCluster):
         self.declare(write(GROUP, {"member_entity_ids": []}))
         self.assertEqual((self.keys("identity/group/name"), self.read(GROUP)["id"]), (["admins"], own))
         self.assertFalse(self.read(GROUP)["member_entity_ids"])
+
+    def test_a_renamed_group_is_reported_if_another_has_its_name_or_it_leaves(self):
+        self.declare(write(GROUP))
+        with world.without_operator():
+            self.ask("POST", f"identity/group/id/{self.read(GROUP)['id']}", {"name": "unwatched"})
+            self.ask("POST", GROUP, {})
+        self.compare()
+        self.compare()
+        self.assertIn("unwatched", self.assert_state(GROUP, "UndeclaredChange"))
+        self.declare(reason="LeftBehind")
+        self.ask("DELETE", GROUP)
+        self.compare()
+        self.assertIn("unwatched", self.assert_state(GROUP, "LeftBehind"))
+        self.ask("DELETE", "identity/group/name/unwatched")
+        self.compare()
+        self.assertEqual(self.reason(), "InSync")
 
     def gone_events(self):
         told = lambda event: event["reason"] == "LeftBehind" and f"{self.configuration.name} is deleted" in event["note"]

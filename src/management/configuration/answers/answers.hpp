@@ -49,7 +49,8 @@ std::string imported_issuer(const WriteView& view, const kube::Object& list);
 std::string issuer_named(const kube::Object& list, std::string_view reference);
 /// By their keys, because a CA that is imported again gets another ID.
 bool is_signed_by(const kube::Object& issuer, const kube::Object& signer);
-bool is_longer_for_same_key(const kube::Object& issuer, const kube::Object& other);
+/// Another certificate for the same key does, if an edit has brought it or it lasts longer.
+bool takes_place_of(const kube::Object& issuer, const kube::Object& other, bool is_edit);
 
 /// Of its certificate, as paths have it: 3a-0f-...; empty where that cannot be read.
 std::string serial_of(const kube::Object& issuer);

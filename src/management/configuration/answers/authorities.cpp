@@ -256,13 +256,15 @@ Problem check_imported_issuer(Comparison& run, const WriteView& view, bool is_ne
     co_return why_it_cannot_issue(*view.live, run.pass.wall_now());
   }
   const auto former = co_await run.pass.read(view.item.root() + view.mount + "/issuer/default");
+  const bool is_edit =
+      !view.line.applied.empty() && (is_new || view.line.applied != view.item.digest);
   // A mount answers 500 where it has no default.
-  if (!former || !is_longer_for_same_key(*view.live, *former) ||
+  if (!former || !takes_place_of(*view.live, *former, is_edit) ||
       run.owners.declares({Kind::Write, view.item.ns, view.mount + "/config/issuers"})) {
     co_return std::nullopt;
   }
   const std::string id(kube::text_at(*view.live, {"issuer_id"}));
-  if (!is_new) {
+  if (!is_new && !is_edit) {
     co_return told("Unverified",
                    "The mount still issues with a certificate of this key that ends sooner. Run "
                    "bao write {}/config/issuers default={}.",

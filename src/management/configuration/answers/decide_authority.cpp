@@ -221,12 +221,12 @@ bool is_signed_by(const kube::Object& issuer, const kube::Object& signer) {
   return own && above && own->issuer == above->subject && own->issuer_key_id == above->key_id;
 }
 
-bool is_longer_for_same_key(const kube::Object& issuer, const kube::Object& other) {
+bool takes_place_of(const kube::Object& issuer, const kube::Object& other, bool is_edit) {
   const auto own = pki::parse_certificate(kube::text_at(issuer, {"certificate"}));
   const auto former = pki::parse_certificate(kube::text_at(other, {"certificate"}));
-  return own && former && own->not_after > former->not_after &&
-         kube::at(issuer, {"key_id"}) == kube::at(other, {"key_id"}) &&
-         !is_zero(kube::at(issuer, {"key_id"}));
+  const std::string_view key = kube::text_at(issuer, {"key_id"});
+  return own && former && !key.empty() && key == kube::text_at(other, {"key_id"}) &&
+         (is_edit ? own->serial != former->serial : own->not_after > former->not_after);
 }
 
 std::optional<Outcome> why_it_cannot_issue(const kube::Object& issuer, api::WallTime now) {

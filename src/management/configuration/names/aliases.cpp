@@ -1,6 +1,6 @@
 // Gives a group or an entity the aliases that its item declares, and reads them back. An alias says
 // who somebody is, and whoever has it may be disabled or have an MFA key. So it is never taken from
-// a group or entity that is not this manifest's.
+// a group or entity that no manifest has had.
 #include "../writes.hpp"
 
 namespace baokeeper::management {
@@ -14,21 +14,23 @@ Outcome alias_taken(std::string_view alias, std::string_view holder) {
               holder);
 }
 
-/// It keeps its ID, and so its MFA keys and memberships. `former`: its line, if it had one.
-Problem adopt_holder(
-    Comparison& run, WriteView& view, std::string folder, kube::Object holder, Line former) {
-  kube::Object body{
-      {"name", view.item.name.substr(folder.size() + std::string_view("/name/").size())}};
-  auto done = co_await run.pass.write(
-      fmt::format("{}{}/id/{}", view.item.root(), folder, kube::text_at(holder, {"id"})),
-      std::move(body));
+/// "identity/group" or "identity/entity".
+std::string folder_of(const Place& item) { return item.name.substr(0, item.name.find("/name/")); }
+
+/// It keeps its ID, and so its MFA keys and memberships. What is known of `former` passes on.
+Problem adopt_holder(Comparison& run, WriteView& view, kube::Object holder, Line former) {
+  const auto record = co_await read_record(run.pass, former.key());
+  CO_REFUSE_IF_ERROR(record, "read its record");
+  const std::string folder = folder_of(view.item);
+  const std::string path = fmt::format("{}/id/{}", folder, kube::text_at(holder, {"id"}));
+  kube::Object body{{"name", view.item.name.substr((folder + "/name/").size())}};
+  auto done = co_await run.pass.write(view.item.root() + path, std::move(body));
   CO_REFUSE_IF_ERROR(done, "give it its name");
-  run.event(view.item,
-            told("ItemAdopted",
-                 "{} is this item, and has its name now.",
-                 kube::text_at(holder, {"name"})));
+  run.event(view.item, told("ItemAdopted", "It had the name {}.", kube::text_at(holder, {"name"})));
   view.line.fields = former.fields;
-  view.line.baseline = former.baseline;
+  view.line.baseline = record->baseline.empty() ? former.baseline : record->baseline;
+  view.record.narrowed = record->narrowed;
+  view.record.earlier = record->earlier;
   done = co_await read_live(run.pass, view);
   CO_REFUSE_IF_ERROR(done, "read it");
   co_return std::nullopt;
@@ -49,6 +51,19 @@ Problem resolve_aliases(Comparison& run, WriteView& view) {
                                         : std::nullopt;
 }
 
+Answer find_renamed(Comparison& run, Line line) {
+  const std::string folder = folder_of(line);
+  if (line.uuid.empty() || !is_one_of(folder, "identity/group identity/entity")) {
+    co_return kube::Object();
+  }
+  const auto own = co_await run.pass.find(line.root() + folder + "/id/" + line.uuid);
+  CO_RETURN_IF_ERROR(own);
+  const Place now{
+      line.kind, line.ns, fmt::format("{}/name/{}", folder, kube::text_at(*own, {"name"}))};
+  co_return folded(now.name) == folded(line.name) || run.owners.declares(now) ? kube::Object()
+                                                                              : own;
+}
+
 Problem claim_aliases(Comparison& run, WriteView& view) {
   const kube::json::value& owner = kube::at(view.fields, {"canonical_id"});
   if (view.live && listed_item(view.item.name) && owner.is_string() &&
@@ -57,38 +72,40 @@ Problem claim_aliases(Comparison& run, WriteView& view) {
     co_return alias_taken(kube::text_at(*view.live, {"name"}),
                           kube::text_at(*view.live, {"canonical_id"}));
   }
-  const std::string kind = view.item.name.starts_with("identity/group/") ? "group" : "entity";
-  const std::string folder = "identity/" + kind;
-  // One that somebody has renamed still grants its rights, so it is the one to put right.
-  if (!view.live && view.corrects && !view.line.uuid.empty() &&
-      view.item.name.starts_with(folder + "/name/")) {
-    const auto own = co_await run.pass.find(view.item.root() + folder + "/id/" + view.line.uuid);
+  if (!view.live || kube::text_at(*view.live, {"id"}) != view.line.uuid) {
+    const auto own = co_await find_renamed(run, view.line);
     CO_REFUSE_IF_ERROR(own, "read it");
-    const std::string name = fmt::format("{}/name/{}", folder, kube::text_at(*own, {"name"}));
-    if (!own->empty() && !run.owners.declares({Kind::Write, view.item.ns, name})) {
-      CO_RETURN_IF_PROBLEM(co_await adopt_holder(run, view, folder, *own, view.line));
+    if (!own->empty() && (view.live || !view.corrects)) {
+      co_return told("UndeclaredChange",
+                     "Somebody has renamed it to {}. Delete that, or undo the change.",
+                     kube::text_at(*own, {"name"}));
+    }
+    if (!own->empty()) {
+      CO_RETURN_IF_PROBLEM(co_await adopt_holder(run, view, *own, view.line));
     }
   }
+  const std::string folder = folder_of(view.item);
   for (Alias& alias : view.aliases) {
     if (view.live && !shown_alias(*view.live, alias).empty()) {
       continue;
     }
     kube::Object question{{"alias_name", alias.name}, {"alias_mount_accessor", alias.accessor}};
-    const auto answer = co_await run.pass.look_up(view.item.root() + "identity/lookup/" + kind,
-                                                  std::move(question));
+    const std::string path = "identity/lookup" + folder.substr(folder.find('/'));
+    const auto answer = co_await run.pass.look_up(view.item.root() + path, std::move(question));
     CO_REFUSE_IF_ERROR(answer, "look for its alias");
     const kube::Object& holder = kube::object_at(*answer, {"data"});
     const std::string_view name = kube::text_at(holder, {"name"});
     const Place place{Kind::Write, view.item.ns, fmt::format("{}/name/{}", folder, name)};
-    const Line* former = line_at(place, run.left);
-    const bool was_ours = former != nullptr || line_at(place, run.deleted) != nullptr;
-    const bool is_of_login = name.starts_with("entity_") && shown_aliases(holder).size() == 1 &&
-                             !run.owners.declares(place) && view.corrects;
+    const bool is_free = !run.owners.declares(place);
+    const Line* former = line_at(place, run.owners.lines());
+    const bool was_ours = is_free && (former != nullptr || line_at(place, run.deleted) != nullptr);
+    const bool is_of_login = is_free && view.corrects && name.starts_with("entity_") &&
+                             shown_aliases(holder).size() == 1;
     const bool has_drifted = view.live && view.line.applied == view.item.digest &&
                              view.line.fields.contains(std::string(kAliasesField));
     if (!view.live && (was_ours || is_of_login)) {
       CO_RETURN_IF_PROBLEM(
-          co_await adopt_holder(run, view, folder, holder, former != nullptr ? *former : Line()));
+          co_await adopt_holder(run, view, holder, former ? *former : Line{place}));
     } else if (was_ours || has_drifted) {
       alias.id = kube::text_at(shown_alias(holder, alias), {"id"});
     } else if (!holder.empty()) {

@@ -45,6 +45,7 @@ void Owners::add(const kube::Object& configuration) {
   std::size_t index = 0;
   const auto lines =
       read_lines(array_at(configuration, schema::kOpenBaoConfiguration.status.items));
+  lines_.insert(lines_.end(), lines.begin(), lines.end());
   for (const Item& item : read_items(configuration)) {
     const Claim claim{item, kube::key_of(configuration).name, index++};
     items_[in_lower_case(item)].push_back(claim);

@@ -108,6 +108,8 @@ class Owners {
   kube::Object data_of_relatives(const Mount& mount, const Place& place) const;
   /// The names, in lower case, and the IDs of the aliases that are items of their own.
   const std::set<std::string>& aliases_as_items() const { return alias_items_; }
+  /// Those in the status of all configurations.
+  const std::vector<Line>& lines() const { return lines_; }
   /// A write that grants this policy; null where there is none.
   const Claim* user_of_policy(const Place& policy) const;
   /// ItemDeclaredTwice unless `claim` is the first to the item and to each of its aliases.
@@ -120,6 +122,7 @@ class Owners {
   std::map<Place, std::vector<Claim>> items_;
   std::map<std::string, Claim> aliases_;
   std::set<std::string> alias_items_;
+  std::vector<Line> lines_;
   std::map<Place, kube::Object> data_;
 };
 
