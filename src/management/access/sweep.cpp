@@ -17,9 +17,7 @@ async::Task<void> delete_paths(Pass& pass, Sweep& sweep) {
     std::string path = std::move(sweep.names.back());
     sweep.names.pop_back();
     const auto removed = co_await pass.remove(std::move(path));
-    if (!removed) {
-      sweep.result = removed;
-    }
+    sweep.result = removed ? sweep.result : removed;
   }
 }
 

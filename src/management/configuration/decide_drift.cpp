@@ -19,8 +19,8 @@ using kube::json::value;
 /// In front of the hash of a value that neither the manifest nor OpenBao has chosen.
 constexpr std::string_view kFound = "found:";
 
-std::string entry_of(const Hashes& baseline, const std::string& field) {
-  return baseline.contains(field) ? baseline.at(field) : "";
+std::string entry_of(const Hashes& all, const std::string& key) {
+  return all.contains(key) ? all.at(key) : "";
 }
 
 bool has_changed(const Hashes& baseline, const std::string& field, const OtherField& now) {

@@ -232,8 +232,6 @@ MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts,
     if (auto reset = reset_of(name); !reset.is_null()) {
       step.body.emplace(name, std::move(reset));
     }
-  }
-  for (const std::string& name : line.fields) {
     // An empty value deletes an option. The version of a KV mount stays.
     if (name.starts_with(kOptionPrefix) && name != fmt::format("{}version", kOptionPrefix)) {
       kube::make_at(step.body, {"options"}).emplace(name.substr(kOptionPrefix.size()), "");

@@ -100,13 +100,6 @@ value without_empty_texts(value whole) {
   return whole;
 }
 
-/// Every issuer can be read.
-value without_read_only(const value& usage) {
-  std::vector<std::string> words = words_of(usage);
-  std::erase(words, "read-only");
-  return kube::json::array(words.begin(), words.end());
-}
-
 /// Some durations have the type of a text in the schema, and only their names tell.
 bool is_plain_text(const WriteView& view, std::string_view field) {
   const kube::Object& schema = kube::object_at(view.endpoint.fields, {field});
@@ -266,8 +259,11 @@ bool agrees(const WriteView& view,
   if (is_one_of(field, "policy template") && is_base64_of(wanted, shown)) {
     return true;
   }
-  if (field == "usage") {
-    return means_same(without_read_only(wanted), without_read_only(shown));
+  if (field == "usage") {  // every issuer can be read
+    const auto all = [](const value& usage) {
+      return kube::json::string(fmt::format("{},read-only", fmt::join(words_of(usage), ",")));
+    };
+    return meaning_of(all(wanted)) == meaning_of(all(shown));
   }
   if (field == "issuer" && view.item.name.starts_with(kProviderPath)) {
     return is_zero(wanted) || wanted == as_written(view, field, shown);

@@ -116,6 +116,16 @@ Effect store_record(Pass& pass, WriteView& view, Record record) {
   co_return Done{};
 }
 
+Problem inherit(Pass& pass, WriteView& view, Line former) {
+  const auto record = co_await read_record(pass, former.key());
+  CO_REFUSE_IF_ERROR(record, "read its record");
+  view.line.fields = former.fields;
+  view.line.baseline = record->baseline.empty() ? former.baseline : record->baseline;
+  view.record.narrowed = record->narrowed;
+  view.record.earlier = record->earlier;
+  co_return std::nullopt;
+}
+
 Effect take_record_back(Pass& pass, WriteView& view) {
   const auto unsent = pass.memory.unsent.find(view.item.key());
   if (unsent != pass.memory.unsent.end() && view.record.pending) {

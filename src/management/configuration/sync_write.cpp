@@ -80,15 +80,6 @@ Effect undo_side_effects(Comparison& run, WriteView& view, WriteStep step, kube:
   co_return Done{};
 }
 
-/// Only a request that is sent once needs its answer, and gets the long timeout for it.
-Answer send_request(Pass& pass, const WriteView& view, WriteStep step) {
-  if (view.traits.makes == Makes::CustomSecretId) {
-    co_return co_await register_secret_id(pass, view, std::move(step.body));
-  }
-  const auto verb = step.once ? Pass::Verb::Ask : Pass::Verb::Write;
-  co_return co_await pass.send(verb, view.item.root() + view.write_at, std::move(step.body));
-}
-
 Effect send_write(Comparison& run, WriteView& view, WriteStep step) {
   Pass& pass = run.pass;
   const Record record_before = view.record;
@@ -106,7 +97,12 @@ Effect send_write(Comparison& run, WriteView& view, WriteStep step) {
   if (!signer_of(view).empty()) {
     co_return co_await make_intermediate(run, view, std::move(step.body));
   }
-  auto answer = co_await send_request(pass, view, step);
+  // Only a request that is sent once needs its answer, and gets the long timeout for it.
+  const auto verb = step.once ? Pass::Verb::Ask : Pass::Verb::Write;
+  auto sending = view.traits.makes == Makes::CustomSecretId
+                     ? register_secret_id(pass, view, step.body)
+                     : pass.send(verb, view.item.root() + view.write_at, step.body);
+  auto answer = co_await std::move(sending);
   if (answer && kube::at(*answer, {"auth", "mfa_requirement"}).is_object()) {
     answer = make_error(ErrorKind::Invalid,
                         "an MFA enforcement covers this login, and the operator has no second "
@@ -287,6 +283,12 @@ async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
   if (view.mount_type != "ssh" ||
       !run.owners.declares({Kind::Write, item.ns, view.mount + "/config/issuers"})) {
     CO_RETURN_IF_PROBLEM(why_it_is_another_key(view));
+  }
+  for (const Line& left : run.left) {
+    const bool is_respelt = co_await has_other_spelling(run, left);
+    if (is_respelt && line.applied.empty() && folded(left.key()) == folded(item.key())) {
+      CO_RETURN_IF_PROBLEM(co_await inherit(run.pass, view, left));
+    }
   }
   const auto taken = co_await claim_aliases(run, view);
   if (taken && (!view.live || listed_item(item.name))) {

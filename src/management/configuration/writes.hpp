@@ -19,6 +19,8 @@ async::Task<Result<Record>> read_record(Pass& pass, std::string endpoint);
 Effect write_record(Pass& pass, std::string endpoint, Record record);
 /// Only if it differs from `view.record`.
 Effect store_record(Pass& pass, WriteView& view, Record record);
+/// What is known of an item under its former name passes on.
+Problem inherit(Pass& pass, WriteView& view, Line former);
 /// Ends a pending record whose request is known to have had no effect.
 Effect take_record_back(Pass& pass, WriteView& view);
 

@@ -251,12 +251,8 @@ std::optional<Item> write_item(const std::string& path,
   if (!data.empty()) {
     put_at(item.fields, schema::kDeclaredWrite.data) = by_name(data);
   }
-  mention(item,
-          answer,
-          {"deletion_allowed",
-           "min_encryption_version",
-           "pushinfo",
-           "root_credentials_rotate_statements"});
+  mention(
+      item, answer, {"min_encryption_version", "pushinfo", "root_credentials_rotate_statements"});
   if (kube::number_at(answer, {"min_decryption_version"}) > 1) {
     mention(item, answer, {"min_decryption_version"});
   }

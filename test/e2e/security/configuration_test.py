@@ -68,12 +68,12 @@ class Configurations(StoreStory):
         return self.vault.leader_endpoint().call("GET", "sys/leader")[1]["raft_committed_index"]
 
     def items_written(self):
-        """By the audit log: the operator's writes, apart from its logins and to its own records."""
+        """By the audit log: the operator's writes, apart from lookups and from those to its own records."""
         lines = api.pod_log(self.namespace, f"{self.vault.name}-0", "openbao").splitlines()
         entries = [json.loads(line) for line in lines if line.startswith('{"time"') and '"type":"request"' in line]
         own = lambda entry: "jwt-operator-configuration" in entry.get("auth", {}).get("display_name", "")
         requests = [entry["request"] for entry in entries if own(entry) and entry["request"]["operation"] in ("create", "update", "delete")]
-        return [one["path"] for one in requests if not one["path"].startswith(("openbao-operator-records/", "openbao-operator-key/hmac/"))]
+        return [one["path"] for one in requests if not one["path"].startswith(("openbao-operator-records/", "openbao-operator-key/hmac/", "auth/token/lookup"))]
 
     def compare(self):
         """Gives how many entries a whole comparison adds to the Raft log. The misspelt item comes last, and shows its end."""

@@ -104,6 +104,15 @@ class Withdrawn(SharedCluster):
         self.end_all_tokens()
         self.assertEqual(self.reason(), "InSync")
 
+    def test_another_letter_case_is_the_same_item(self):
+        self.declare(self.bob({"token_policies": ["admin"]}), write(GROUP, {"policies": ["admin"]}))
+        self.assertEqual(self.bobs_policies(), ["admin"])
+        self.declare(self.bob(), write(GROUP, {"policies": ["admin"]}), reason="LeftBehind")
+        user, group = USER.replace("bob", "Bob"), GROUP.replace("admins", "Admins")
+        self.declare({**self.bob(), "path": user}, write(group))
+        self.assertIn("Tokens", self.assert_state(user, "LeftBehind"))
+        self.assertFalse(self.read(group)["policies"])
+
     def test_tokens_of_a_deleted_user_are_reported(self):
         self.declare(self.bob({"token_policies": ["admin"]}, **DELETE))
         self.assertEqual(self.bobs_policies(), ["admin"])

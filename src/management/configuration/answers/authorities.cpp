@@ -138,12 +138,11 @@ Problem check_signer(Comparison& run, const WriteView& view) {
   }
   kube::json::value id = kube::json::string(Reference{false, signing_issuer(view), true}.text());
   if (auto missing = co_await resolve_references(run, view.item, id)) {
-    if (missing->reason != "RefusedByOpenBao") {
-      missing = {"ValueMissing",
-                 fmt::format("signedBy: OpenBao has no {}. Declare that CA, or correct the mount.",
-                             signing_issuer(view))};
-    }
-    co_return missing;
+    co_return missing->reason == "RefusedByOpenBao"
+        ? *missing
+        : told("ValueMissing",
+               "signedBy: OpenBao has no {}. Declare that CA, or correct the mount.",
+               signing_issuer(view));
   }
   const auto document = co_await run.pass.schema(signer_of(view) + "/root/sign-intermediate");
   CO_REFUSE_IF_ERROR(document, "read the schema");

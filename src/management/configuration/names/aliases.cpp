@@ -17,20 +17,15 @@ Outcome alias_taken(std::string_view alias, std::string_view holder) {
 /// "identity/group" or "identity/entity".
 std::string folder_of(const Place& item) { return item.name.substr(0, item.name.find("/name/")); }
 
-/// It keeps its ID, and so its MFA keys and memberships. What is known of `former` passes on.
+/// It keeps its ID, and so its MFA keys and memberships.
 Problem adopt_holder(Comparison& run, WriteView& view, kube::Object holder, Line former) {
-  const auto record = co_await read_record(run.pass, former.key());
-  CO_REFUSE_IF_ERROR(record, "read its record");
+  CO_RETURN_IF_PROBLEM(co_await inherit(run.pass, view, std::move(former)));
   const std::string folder = folder_of(view.item);
   const std::string path = fmt::format("{}/id/{}", folder, kube::text_at(holder, {"id"}));
   kube::Object body{{"name", view.item.name.substr((folder + "/name/").size())}};
   auto done = co_await run.pass.write(view.item.root() + path, std::move(body));
   CO_REFUSE_IF_ERROR(done, "give it its name");
   run.event(view.item, told("ItemAdopted", "It had the name {}.", kube::text_at(holder, {"name"})));
-  view.line.fields = former.fields;
-  view.line.baseline = record->baseline.empty() ? former.baseline : record->baseline;
-  view.record.narrowed = record->narrowed;
-  view.record.earlier = record->earlier;
   done = co_await read_live(run.pass, view);
   CO_REFUSE_IF_ERROR(done, "read it");
   co_return std::nullopt;

@@ -250,9 +250,9 @@ spec:
   - path: transit/keys/a
     data:
       type: aes256-gcm96
-  # It also has deletion_allowed: true, which this item does not declare.
   - path: transit/keys/b
     data:
+      deletion_allowed: true
       exportable: true
       type: ed25519
   - path: transit/keys/c
