@@ -1,5 +1,5 @@
-// The mounts of one OpenBao namespace, as its two lists show them. A single mount is never asked
-// for: OpenBao answers 400 for a missing one, and with its parent for a path below one. Pure.
+// What OpenBao shows: the meaning of a value, and the mounts in a namespace's two lists. One mount
+// is never asked for, because OpenBao answers with its parent for a path below one. Pure.
 #include "decide_values.hpp"
 
 #include "baokeeper/base/duration.hpp"
