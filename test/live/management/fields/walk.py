@@ -2,6 +2,7 @@
 
 import collections
 import dataclasses
+import hashlib
 import itertools
 import json
 import os
@@ -20,6 +21,7 @@ from test.live.management.fields.server import Json, Refused, Server
 # The operator repeats a whole configuration as long as one of its items is not in sync.
 ITEMS_IN_A_CONFIGURATION = 100
 MARK = "round-of-"
+ALL_CONFIGURATIONS = "openbao-operator-records/" + hashlib.sha256(b"#configurations").hexdigest()
 READING = ("read", "list", "help", "scan")
 
 
@@ -105,6 +107,9 @@ class Walk:
             self.counts["steps"] += len(moved)
         for configuration in groups:
             configuration.remove()
+        # That write belongs to the deletion, and must not fall into the next turn's rest.
+        names = lambda: self._server.data("GET", ALL_CONFIGURATIONS)["record"]["seen"]
+        until("the operator to note the deletions", lambda: not names(), every=0.05)
 
     def _apply(self, groups: dict[accesses.Configuration, list[Walker]]) -> None:
         """A policy with the number of the round makes a new generation, by which status tells that all was compared."""
