@@ -7,6 +7,21 @@ const json::value kNull;
 const json::object kEmptyObject;
 const json::array kEmptyArray;
 
+/// Boost compares the bytes of every name of a small object, and hashes the name for a larger one.
+/// Most names differ in their length, and a pass looks for a thousand.
+const json::value* find_member(const json::object& object, std::string_view name) {
+  constexpr std::size_t kQuickerByHash = 32;
+  if (object.size() > kQuickerByHash) {
+    return object.if_contains(name);
+  }
+  for (const auto& member : object) {
+    if (std::string_view(member.key()) == name) {
+      return &member.value();
+    }
+  }
+  return nullptr;
+}
+
 }  // namespace
 
 const json::value& at(const json::object& object, std::initializer_list<std::string_view> path) {
@@ -16,7 +31,7 @@ const json::value& at(const json::object& object, std::initializer_list<std::str
     if (current == nullptr) {
       return kNull;
     }
-    value = current->if_contains(name);
+    value = find_member(*current, name);
     if (value == nullptr) {
       return kNull;
     }

@@ -1,6 +1,7 @@
 #include "baokeeper/base/member_table.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/json.hpp"
 
 #include <algorithm>
 #include <limits>
@@ -30,8 +31,7 @@ std::optional<MemberTable::Time> time_in(const boost::json::value& value) {
 
 const MemberTable::Json& MemberTable::find(Key key) const {
   static const Json* const null = new Json();  // leaked, so that it is still there at exit
-  const Json* found = is_reading() ? from_->if_contains(key.name) : nullptr;
-  return found != nullptr ? *found : *null;
+  return is_reading() ? json_members::at(*from_, {key.name}) : *null;
 }
 
 MemberTable::Json* MemberTable::slot(Key key, Write when, bool is_set) {

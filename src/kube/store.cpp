@@ -127,8 +127,13 @@ Store::Table& Store::table(const Resource& resource) {
 }
 
 const Store::Table* Store::find_table(const Resource& resource) const {
-  const auto found = tables_.find(resource);
-  return found == tables_.end() ? nullptr : found->second.get();
+  for (const auto& [kind, table] : tables_) {
+    // There are few, and the length of a name rules out most of them.
+    if (kind.plural == resource.plural && kind == resource) {
+      return table.get();
+    }
+  }
+  return nullptr;
 }
 
 Cached* Store::find_mutable(Table& table, std::string_view ns, std::string_view name) const {
@@ -315,6 +320,9 @@ bool Store::write_through(const Resource& resource,
 }
 
 void Store::mark_matched(const Cached& cached, std::uint64_t desired_hash) {
+  if (cached.matched() == desired_hash) {
+    return;
+  }
   Cached* stored = find_mutable(table(cached.resource()), cached.namespace_name(), cached.name());
   assert(stored == &cached && desired_hash != 0);
   const bool shortened = std::exchange(stored->matched_, desired_hash) != 0;

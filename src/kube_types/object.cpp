@@ -234,8 +234,7 @@ json::value parse_or_null(std::string_view text, json::storage_ptr storage) {
   json::parse_options options;
   options.max_depth = 128;
   boost::system::error_code error;
-  json::value value = json::parse(text, error, std::move(storage), options);
-  return error ? json::value{} : value;
+  return json::parse(text, error, std::move(storage), options);  // null after an error
 }
 
 }  // namespace baokeeper::kube

@@ -2,8 +2,6 @@
 
 #include "baokeeper/base/hash.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 namespace baokeeper::workload {
@@ -15,49 +13,50 @@ constexpr async::Duration kMoving = std::chrono::seconds{30};
 constexpr int kShare = 4;
 constexpr async::Duration kRarest = std::chrono::minutes{5};
 
+/// Every pass makes one, so no text is put together for it.
+struct Digest {
+  std::uint64_t value = fnv1a("");
+
+  void add(std::string_view text) { value = fnv1a(" ", fnv1a(text, value)); }
+  void add(std::int64_t number) { value = fnv1a(" ", value ^ static_cast<std::uint64_t>(number)); }
+  template <class First, class Second, class... Rest>
+  void add(const First& first, const Second& second, const Rest&... rest) {
+    add(first);
+    add(second, rest...);
+  }
+};
+
 }  // namespace
 
 std::uint64_t standing(const Observation& seen, const status::Facts& facts) {
-  std::string text = fmt::format("{} {}", seen.cluster.uid, seen.cluster.generation);
+  Digest digest;
+  digest.add(seen.cluster.uid, seen.cluster.generation);
   for (const auto& [name, value] : seen.cluster.annotations) {
-    text += fmt::format(" {}={}", name, value);
+    digest.add(name, value);
   }
   if (seen.stateful_set) {
     const StatefulSetView& set = *seen.stateful_set;
-    text += fmt::format("\n{} {} {} {}", set.uid, set.replicas, set.partition, set.template_hash);
+    digest.add(set.uid, set.replicas, set.partition, set.template_hash);
   }
   for (const auto* pods : {&seen.pods, &seen.green.pods}) {
     for (const auto& [ordinal, pod] : *pods) {
-      text += fmt::format("\n{} {} {} {} {} {} {} {} {}",
-                          ordinal,
-                          pod.uid,
-                          pod.ip,
-                          pod.started_at,
-                          pod.ready,
-                          pod.running,
-                          pod.deleting,
-                          pod.failed,
-                          pod.labelled_active);
+      digest.add(ordinal, pod.uid, pod.ip, pod.started_at);
+      digest.add(pod.ready, pod.running, pod.deleting, pod.failed, pod.labelled_active);
     }
   }
   for (const auto& [ordinal, claim] : seen.claims) {
-    text += fmt::format("\n{} {} {}", ordinal, claim.uid, claim.deleting);
+    digest.add(ordinal, claim.uid, claim.deleting);
   }
   for (const auto& [ordinal, server] : seen.servers) {
-    text += fmt::format("\n{} {} {} {} {} {}",
-                        ordinal,
-                        server.answered,
-                        server.initialized,
-                        server.sealed,
-                        server.active,
-                        server.following);
+    digest.add(ordinal, server.answered, server.initialized);
+    digest.add(server.sealed, server.active, server.following);
   }
-  text += fmt::format("\n{} {}", facts.read_replicas.ready, facts.read_replicas.work);
-  text += "\n" + facts.votes.wrong.message;  // it names the servers whose votes are wrong
+  digest.add(facts.read_replicas.ready, facts.read_replicas.work);
+  digest.add(facts.votes.wrong.message);  // it names the servers whose votes are wrong
   for (const auto& problem : facts.problems) {
-    text += "\n" + problem.reason;
+    digest.add(std::string_view(problem.reason));
   }
-  return fnv1a(text);
+  return digest.value;
 }
 
 async::Duration next_look(async::Duration wanted, async::Duration calm) {

@@ -53,7 +53,15 @@ World::World() {
   kubelet_->provides = [this](const kube::Object& claim) {
     return controllers_->claims.can_be_met(claim);
   };
-  fleet.signing_keys = [this] { return pki::jwks_to_pems(server.tokens().jwks()).value(); };
+  fleet.signing_keys = [this] {
+    // Every login asks, and to check an RSA key costs more than the rest of a login.
+    static std::map<sim::TokenIssuer::KeyChange, std::vector<std::string>> known;
+    auto& keys = known[server.tokens().key_change];
+    if (keys.empty()) {
+      keys = pki::jwks_to_pems(server.tokens().jwks()).value();
+    }
+    return keys;
+  };
   nodes_.spawn("kubelet", kubelet_->run());
 }
 

@@ -10,7 +10,9 @@ const Object& find_block(const Object& object, const Field* block) {
   if (block == nullptr || parent_of(*block) == nullptr) {
     return object;
   }
-  return kube::object_at(find_block(object, parent_of(*block)), {name_of(*block)});
+  const Object& parent = find_block(object, parent_of(*block));
+  const bool is_absent = parent.empty();  // as most blocks are
+  return is_absent ? parent : kube::object_at(parent, {name_of(*block)});
 }
 
 Object& make_block(Object& object, const Field* block) {

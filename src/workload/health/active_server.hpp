@@ -11,12 +11,12 @@
 namespace baokeeper::workload {
 
 /// The pod of every server that says it is active, of either colour.
-inline std::vector<PodView> active_pods(const Observation& seen) {
-  std::vector<PodView> found;
+inline std::vector<const PodView*> active_pods(const Observation& seen) {
+  std::vector<const PodView*> found;
   for (const auto& server : servers::active_servers({&seen, &seen.green})) {
     const auto pod = server.set->pods.find(server.ordinal);
     if (pod != server.set->pods.end()) {
-      found.push_back(pod->second);
+      found.push_back(&pod->second);
     }
   }
   return found;
@@ -24,8 +24,8 @@ inline std::vector<PodView> active_pods(const Observation& seen) {
 
 /// The pod of the active server, when exactly one says so.
 inline std::optional<PodView> active_pod(const Observation& seen) {
-  const std::vector<PodView> found = active_pods(seen);
-  return found.size() == 1 ? std::optional(found.front()) : std::nullopt;
+  const auto found = active_pods(seen);
+  return found.size() == 1 ? std::optional(*found.front()) : std::nullopt;
 }
 
 }  // namespace baokeeper::workload

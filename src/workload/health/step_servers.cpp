@@ -273,8 +273,8 @@ async::Task<Next> step_servers(Pass& pass) {
     const bool sealed = server.sealed && server.initialized;
     pass.facts.sealed += sealed && !may_open(pass, pods, ordinal, now.now) ? 1 : 0;
   }
-  for (const auto& pod : active_pods(now)) {
-    pass.facts.active.push_back(pod.name);
+  for (const PodView* pod : active_pods(now)) {
+    pass.facts.active.push_back(pod->name);
   }
   pass.facts.silent_leader = silent_leader(now);
   if (waiting) {

@@ -34,7 +34,9 @@ async::Task<Result<kube::Object>> send(Pass& pass,
       kube::WriteOptions{std::string(status::kWorkloadManager), {}, !exclusive, false});
 }
 
-std::uint64_t mark_of(const kube::Ref& ref) { return fnv1a(ref.text()); }
+std::uint64_t mark_of(const kube::Ref& ref) {
+  return fnv1a(ref.key.name, fnv1a(ref.key.namespace_, fnv1a(ref.resource.kind)));
+}
 
 /// What somebody did to an object of ours; "" where it is new, or the cluster asks for another one.
 std::string_view done_by_somebody(const Pass& pass,

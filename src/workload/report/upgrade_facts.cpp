@@ -112,11 +112,11 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
     return std::move(*facts);
   }
   status::Upgrade upgrade;
-  const auto running = cluster.release();
-  const api::Release wanted = api::wanted_release(cluster, repository);
-  if (!running || !servers::wants_other_release(cluster, repository)) {
+  if (!servers::wants_other_release(cluster, repository)) {
     return upgrade;
   }
+  const auto running = cluster.release();
+  const api::Release wanted = api::wanted_release(cluster, repository);
   const auto lock = lock_in_the_way(cluster);
   api::Circumstances asking = known;
   asking.takes_lock = !lock;  // one that an earlier upgrade has left is taken over
