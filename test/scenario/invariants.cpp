@@ -82,6 +82,18 @@ bool is_of_a_server(World& world, const kube::Ref& ref) {
          !kube::label_of(world.server.object(ref), "statefulset.kubernetes.io/pod-name").empty();
 }
 
+/// A new operator changes the template of read replicas without a restart, so revisions may differ.
+int pods_with_settings_of(World& world, const kube::Object& set) {
+  const auto wanted =
+      kube::annotation_of(kube::object_at(set, {"spec", "template"}), api::kSettingsHashAnnotation);
+  int count = 0;
+  for (const auto& pod : world.server.store().list(kube::kPods, kube::key_of(set).namespace_)) {
+    count += static_cast<int>(kube::controller_uid_of(*pod) == kube::uid_of(set) &&
+                              kube::annotation_of(*pod, api::kSettingsHashAnnotation) == wanted);
+  }
+  return count;
+}
+
 bool is_rehearsal_copy(const kube::Object& cluster) {
   return !kube::annotation_of(cluster, api::kRehearsalAttemptAnnotation).empty();
 }
@@ -230,7 +242,7 @@ void Invariants::see_ready(const sim::Change& change) {
   const auto readers = world_.object(kube::kStatefulSets, api::read_set_name(*cluster));
   const int read_replicas = api::follows_peer(*cluster) ? 0 : api::read_replicas(*cluster);
   if (kube::number_at(readers, {"spec", "replicas"}) != read_replicas ||
-      kube::number_at(readers, {"status", "updatedReplicas"}) < read_replicas) {
+      pods_with_settings_of(world_, readers) < read_replicas) {
     report(fmt::format("{}: Ready for generation {}, and the read replicas are not as it asks",
                        change.ref.key.text(),
                        generation));
