@@ -2,6 +2,7 @@
 add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
 target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
 target_sources(fault_test PRIVATE operations.cpp crossing.cpp outage.cpp)
+target_sources(fault_test PRIVATE life/life_test.cpp life/life.cpp life/plan.cpp life/shrink.cpp life/victims.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
 file(GLOB_RECURSE stories CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/test/scenario/stories/*.txt)
@@ -46,6 +47,15 @@ if(NOT BAOKEEPER_SANITIZE)
   add_test(NAME people_sample COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/People.*/people_restore:Oracle.*:Registry.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(people_sample PROPERTIES LABELS fault TIMEOUT 300 ENVIRONMENT BAOKEEPER_FAULT_SAMPLE=story)
   baokeeper_in_gate(fault_test people_sample)
+endif()
+
+# Whole lives: some new ones each day, and in the gate the short ones that have found something.
+if(NOT BAOKEEPER_SANITIZE)
+  add_test(NAME lives_of_today COMMAND fault_test --gtest_brief=1 --gtest_filter=Lives.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  set_tests_properties(lives_of_today PROPERTIES LABELS fault COST 100)
+  add_test(NAME lives_that_failed COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/FoundLife.*:LifeSearch.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  set_tests_properties(lives_that_failed PROPERTIES LABELS fault TIMEOUT 300 COST 100)
+  baokeeper_in_gate(fault_test lives_that_failed)
 endif()
 
 # It plays each story whole, so it belongs to the scenario tier. A run with small samples plays one of these shards.

@@ -75,7 +75,7 @@ void Client::see(const sim::Change& change) {
     } else if (kube::is_deleting(object) && !retains_data(object)) {
       ledgers_.erase(change.ref.key.name);
     }
-  } else if (change.ref.resource == kube::kOpenBaoRestores && added && story_goes_on_) {
+  } else if (change.ref.resource == kube::kOpenBaoRestores && added && expects_restores_) {
     const auto ledger = ledgers_.find(std::string(kube::text_at(object, {"spec", "cluster"})));
     if (ledger != ledgers_.end()) {
       ledger->second.restores[change.ref.key.name] = stage_.submissions();

@@ -20,8 +20,9 @@ class Client {
 
   /// Between two steps of time: writes to each cluster that can commit, at most once a second.
   void write();
-  /// The story is over: an OpenBaoRestore that appears from now on is no new request.
-  void expect_no_more_restores() { story_goes_on_ = false; }
+  /// Whether an OpenBaoRestore that appears from now on is a new request, and no copy of an old
+  /// one.
+  void expect_restores(bool yes) { expects_restores_ = yes; }
 
   std::size_t acknowledged(const std::string& cluster) const;
   /// Why the acknowledged writes of `cluster` cannot all be read now; "" when they can.
@@ -47,7 +48,7 @@ class Client {
   scenario::Stage& stage_;
   std::map<std::string, Ledger> ledgers_;
   std::size_t written_ = 0;
-  bool story_goes_on_ = true;
+  bool expects_restores_ = true;
   std::shared_ptr<sim::Store::Observer> observer_;
 };
 

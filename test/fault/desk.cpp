@@ -48,11 +48,13 @@ std::vector<sim::StoredObject> Desk::restores() const {
   return all;
 }
 
-void Desk::perform(const std::string& command) {
+std::string Desk::perform(const std::string& command) {
   const auto now =
       std::chrono::duration_cast<std::chrono::seconds>(world().clock.now().time_since_epoch());
   log_ += fmt::format("{}s> {}\n", now.count(), command);
-  log_ += stage_.perform(command);
+  std::string trace = stage_.perform(command);
+  log_ += trace;
+  return trace;
 }
 
 void Desk::edit(kube::Object patch) {

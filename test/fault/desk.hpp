@@ -31,8 +31,10 @@ class Desk {
   /// The OpenBaoRestores that name the cluster.
   std::vector<sim::StoredObject> restores() const;
 
-  /// A command of stories.
-  void perform(const std::string& command);
+  /// A command of stories; it gives the trace.
+  std::string perform(const std::string& command);
+  /// A line for the log.
+  void note(const std::string& line) { log_ += line + "\n"; }
   /// A merge patch of spec.
   void edit(kube::Object patch);
   /// Replaces spec.

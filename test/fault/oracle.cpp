@@ -111,8 +111,32 @@ void check_backups_say_why(Desk& desk, Complaints& complaints) {
   }
 }
 
-void judge(Desk& desk, Advice& advice, bool cold_start, Complaints& complaints) {
+std::string listed(const Complaints& complaints) {
+  std::string text;
+  for (const auto& [rule, words] : complaints) {
+    text += fmt::format("- {}: {}\n", rule, words);
+  }
+  return text;
+}
+
+void check_data(Desk& desk, Complaints& complaints) {
   const auto is_readable = [&desk] { return desk.client().unreadable(desk.name()).empty(); };
+  if (!desk.wait(is_readable, minutes{1})) {
+    const std::string why = desk.client().unreadable(desk.name());
+    complaints.emplace("data", why);
+    for (const std::string& key : desk.client().first_keys_of_gaps(desk.name())) {
+      complaints.emplace("data from " + key, why);
+    }
+  }
+}
+
+void check_invariants(const Desk& desk, Complaints& complaints) {
+  for (const std::string& broken : desk.world().fleet.monitor().violations()) {
+    complaints.emplace("invariant" + broken.substr(broken.find(' ')), broken);  // without its time
+  }
+}
+
+void judge(Desk& desk, Advice& advice, bool cold_start, Complaints& complaints) {
   const auto settles = [&] {
     desk.perform("run 2s");  // status may still be that of before
     const bool settled = advice.follow_until([&desk] { return is_settled(desk); });
@@ -135,16 +159,8 @@ void judge(Desk& desk, Advice& advice, bool cold_start, Complaints& complaints) 
   if (auto writes = restless_writes(desk); !writes.empty()) {
     complaints.emplace("rest", "it writes without end: " + writes.substr(0, 300));
   }
-  if (!desk.wait(is_readable, minutes{1})) {
-    const std::string why = desk.client().unreadable(desk.name());
-    complaints.emplace("data", why);
-    for (const std::string& key : desk.client().first_keys_of_gaps(desk.name())) {
-      complaints.emplace("data from " + key, why);
-    }
-  }
-  for (const std::string& broken : desk.world().fleet.monitor().violations()) {
-    complaints.emplace("invariant" + broken.substr(broken.find(' ')), broken);  // without its time
-  }
+  check_data(desk, complaints);
+  check_invariants(desk, complaints);
 }
 
 }  // namespace baokeeper::fault

@@ -15,6 +15,12 @@ namespace baokeeper::fault {
 /// and each gap in the data is a rule of its own, so that none is excused with another.
 using Complaints = std::map<std::string, std::string>;
 
+/// One line for each.
+std::string listed(const Complaints& complaints);
+
+void check_data(Desk& desk, Complaints& complaints);
+void check_invariants(const Desk& desk, Complaints& complaints);
+
 /// Asks for a backup, if the cluster has any: it is taken, or condition BackingUp says why not.
 void check_backups_say_why(Desk& desk, Complaints& complaints);
 

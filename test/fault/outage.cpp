@@ -14,20 +14,6 @@ std::uint64_t choice(std::string_view question, std::size_t variant, std::uint64
   return (fnv1a(fmt::format("{} {}", variant, question)) >> 16U) % count;
 }
 
-std::vector<sim::StoredObject> unfinished_pods(const Desk& desk) {
-  auto pods = desk.world().server.store().list(kube::kPods, "");
-  std::erase_if(pods, [](const sim::StoredObject& pod) {
-    const auto phase = kube::text_at(*pod, {"status", "phase"});
-    return phase == "Succeeded" || phase == "Failed" ||
-           kube::text_at(*pod, {"spec", "nodeName"}).empty();
-  });
-  return pods;
-}
-
-bool is_of_stateful_set(const kube::Object& pod) {
-  return !sim::controlling(kube::kStatefulSets, pod).key.name.empty();
-}
-
 /// That of a Job or a helper pod, if one is at work. The next ones go there too, while they can.
 std::string choose_victim(Desk& desk, std::size_t variant) {
   std::string node = fmt::format("node-{}", choice("node", variant, 3));
@@ -54,7 +40,32 @@ bool has_other_copies(const Desk& desk) {
          !desk.is_true(api::condition::kQuorumRecovery);
 }
 
-/// The servers of the cluster whose pods exist.
+std::set<std::string> volumes_that_stay(const Desk& desk) {
+  std::set<std::string> uids;
+  for (const auto& claim : desk.world().server.store().list(kube::kPersistentVolumeClaims, "")) {
+    if (!kube::is_deleting(*claim)) {
+      uids.emplace(kube::uid_of(*claim));
+    }
+  }
+  return uids;
+}
+
+}  // namespace
+
+std::vector<sim::StoredObject> unfinished_pods(const Desk& desk) {
+  auto pods = desk.world().server.store().list(kube::kPods, "");
+  std::erase_if(pods, [](const sim::StoredObject& pod) {
+    const auto phase = kube::text_at(*pod, {"status", "phase"});
+    return phase == "Succeeded" || phase == "Failed" ||
+           kube::text_at(*pod, {"spec", "nodeName"}).empty();
+  });
+  return pods;
+}
+
+bool is_of_stateful_set(const kube::Object& pod) {
+  return !sim::controlling(kube::kStatefulSets, pod).key.name.empty();
+}
+
 std::vector<const sim::Server*> servers_with_pods(const Desk& desk) {
   std::vector<const sim::Server*> found;
   for (const sim::Server* server :
@@ -79,7 +90,6 @@ bool is_vote_needed(const Desk& desk, const sim::RaftGroup& group, const sim::Me
   return margin <= 0;
 }
 
-/// No other volume of its Raft group has all that this one has.
 bool is_last_copy(const Desk& desk, const sim::Server& server) {
   const auto& group = server.data().group;
   return group && desk.client().acknowledged(desk.name()) > 0 &&
@@ -90,18 +100,6 @@ bool is_last_copy(const Desk& desk, const sim::Server& server) {
                   other->data().last_index >= server.data().last_index;
          });
 }
-
-std::set<std::string> volumes_that_stay(const Desk& desk) {
-  std::set<std::string> uids;
-  for (const auto& claim : desk.world().server.store().list(kube::kPersistentVolumeClaims, "")) {
-    if (!kube::is_deleting(*claim)) {
-      uids.emplace(kube::uid_of(*claim));
-    }
-  }
-  return uids;
-}
-
-}  // namespace
 
 void demote_voter(Desk& desk, std::size_t variant) {
   desk.perform("run 100ms");  // a restart that has been ordered comes first

@@ -8,6 +8,14 @@
 
 namespace baokeeper::fault {
 
+std::vector<sim::StoredObject> unfinished_pods(const Desk& desk);
+bool is_of_stateful_set(const kube::Object& pod);
+/// The servers of the cluster whose pods exist.
+std::vector<const sim::Server*> servers_with_pods(const Desk& desk);
+bool is_vote_needed(const Desk& desk, const sim::RaftGroup& group, const sim::Member& one);
+/// No other volume of its Raft group has all that this one has.
+bool is_last_copy(const Desk& desk, const sim::Server& server);
+
 /// `variant` chooses the node, how long it stays away, and whether it comes back or is replaced.
 void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints);
 /// The same for a drain, after which the node always comes back.

@@ -77,25 +77,10 @@ class PeopleRun {
   }
 
   Verdict act_in_copy(const Spoil& spoil) {
-    Branches copy("", {});
-    if (copy.begin(spoil)) {
+    return verdict_of_copy([&] {
       counts_ = false;
-      Verdict verdict;
-      try {
-        verdict = person_.act(spoil, later_);
-      } catch (const std::exception& error) {  // this process must never go on with the story
-        verdict.complaints.emplace("exception", error.what());
-      }
-      copy.end(kube::json::serialize(
-          kube::json::array{kube::json::value_from(verdict.complaints), verdict.log}));
-    }
-    const auto& visit = copy.visits().at(0);
-    if (visit.status != 0) {
-      return {{{"process", fmt::format("it ended with status {:#x}", visit.status)}}, {}};
-    }
-    const auto report = kube::json::parse(visit.report).as_array();
-    return {kube::json::value_to<Complaints>(report.at(0)),
-            kube::json::value_to<std::string>(report.at(1))};
+      return person_.act(spoil, later_);
+    });
   }
 
   std::function<bool(const Chance&)> chosen_;
@@ -112,6 +97,27 @@ class PeopleRun {
 };
 
 }  // namespace
+
+Verdict verdict_of_copy(const std::function<Verdict()>& play) {
+  Branches copy("", {});
+  if (copy.begin({})) {
+    Verdict verdict;
+    try {
+      verdict = play();
+    } catch (const std::exception& error) {  // this process must never go on with the story
+      verdict.complaints.emplace("exception", error.what());
+    }
+    copy.end(kube::json::serialize(
+        kube::json::array{kube::json::value_from(verdict.complaints), verdict.log}));
+  }
+  const auto& visit = copy.visits().at(0);
+  if (visit.status != 0) {
+    return {{{"process", fmt::format("it ended with status {:#x}", visit.status)}}, {}};
+  }
+  const auto report = kube::json::parse(visit.report).as_array();
+  return {kube::json::value_to<Complaints>(report.at(0)),
+          kube::json::value_to<std::string>(report.at(1))};
+}
 
 std::vector<Chance> chances_of(const std::vector<std::string>& commands) {
   std::vector<Chance> chances;

@@ -31,6 +31,9 @@ struct Act {
 /// Whether a point that fails is played again without the act, to find what is excused.
 enum class Excuses { None, Sought };
 
+/// Plays in a copy of this process, so that this one is unchanged and outlives a crash.
+Verdict verdict_of_copy(const std::function<Verdict()>& play);
+
 /// Plays the story without any act, and lists what people could have done.
 std::vector<Chance> chances_of(const std::vector<std::string>& commands);
 

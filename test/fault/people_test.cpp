@@ -92,14 +92,6 @@ std::string phase_and_kind(const Chance& chance) {
   return chance.phase.empty() || is_crossing(chance) ? "" : chance.phase + ", " + kind_of(chance);
 }
 
-std::string listed(const Complaints& complaints) {
-  std::string text;
-  for (const auto& [rule, words] : complaints) {
-    text += fmt::format("- {}: {}\n", rule, words);
-  }
-  return text;
-}
-
 /// Whether known_failures.txt lists the complaint, as "situation | act | rule | why".
 bool is_known(const Chance& chance, const std::string& rule) {
   std::ifstream file("test/fault/known_failures.txt");
@@ -334,7 +326,7 @@ TEST_F(Oracle, SeesThatTheVolumesAreGone) {
 }
 
 TEST_F(Oracle, SeesARestoreThatNobodyAskedFor) {
-  client.expect_no_more_restores();
+  client.expect_restores(false);
   restore_an_earlier_backup();
   EXPECT_THAT(complaints()["data"], HasSubstr("acknowledged writes"));
 }

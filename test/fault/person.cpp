@@ -46,7 +46,20 @@ std::optional<kube::Object> without_operations(kube::Object spec) {
   return removed > 0 ? std::optional(std::move(spec)) : std::nullopt;
 }
 
-/// `kubectl delete`, then `kubectl apply` with `spec`. `restores` are in the same directory of Git.
+/// Applies `patch`, and after `how_long` the spec of before.
+void edit_for_a_while(Desk& desk,
+                      kube::Object patch,
+                      const std::string& how_long,
+                      Complaints& complaints) {
+  const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
+  desk.edit(std::move(patch));
+  desk.perform("run " + how_long);
+  check_backups_say_why(desk, complaints);
+  desk.apply(spec);
+}
+
+}  // namespace
+
 void delete_and_apply(Desk& desk,
                       Advice& advice,
                       const kube::Object& spec,
@@ -74,20 +87,6 @@ void delete_and_apply(Desk& desk,
     desk.perform("apply-again OpenBaoRestore " + kube::key_of(*restore).name);
   }
 }
-
-/// Applies `patch`, and after `how_long` the spec of before.
-void edit_for_a_while(Desk& desk,
-                      kube::Object patch,
-                      const std::string& how_long,
-                      Complaints& complaints) {
-  const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});
-  desk.edit(std::move(patch));
-  desk.perform("run " + how_long);
-  check_backups_say_why(desk, complaints);
-  desk.apply(spec);
-}
-
-}  // namespace
 
 Person::Person(scenario::Stage& stage, Client& client) : stage_(stage), client_(client) {
   observer_ =
@@ -160,7 +159,7 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   acts_ = true;
   const auto action = action_of(spoil.kind);
   if (action != api::Action::Restore) {
-    client_.expect_no_more_restores();
+    client_.expect_restores(false);
   }
   Desk desk(stage_, client_, cluster_);
   const kube::Object spec = kube::object_at(desk.cluster(), {"spec"});

@@ -19,6 +19,13 @@ struct Verdict {
   std::string log;  // what the person did, and the Events that followed
 };
 
+/// `kubectl delete`, then `kubectl apply` with `spec`. `restores` are in the same directory of Git.
+void delete_and_apply(Desk& desk,
+                      Advice& advice,
+                      const kube::Object& spec,
+                      const std::vector<sim::StoredObject>& restores,
+                      Complaints& complaints);
+
 class Person {
  public:
   Person(scenario::Stage& stage, Client& client);

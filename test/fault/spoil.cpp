@@ -12,11 +12,6 @@
 namespace baokeeper::fault {
 namespace {
 
-std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
-  const char* text = std::getenv(variable);
-  return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
-}
-
 std::vector<KindOfSpoil> list_kinds() {
   using enum Spoil::Kind;
   std::vector<KindOfSpoil> all({
@@ -107,6 +102,11 @@ bool Sample::has(std::string_view story, const Spoil& spoil) const {
   const std::string kind = text_of({spoil.kind, 0});
   const std::uint64_t first = fnv1a(kind, fnv1a(story)) >> 16U;
   return (first + seed + spoil.point) % stride == 0 && has_kind(spoil.kind);
+}
+
+std::uint64_t number_in(const char* variable, std::uint64_t otherwise) {
+  const char* text = std::getenv(variable);
+  return text == nullptr ? otherwise : std::strtoull(text, nullptr, 10);
 }
 
 Sample sample_from_environment() {

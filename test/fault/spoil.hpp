@@ -88,6 +88,8 @@ struct Sample {
   bool has(std::string_view story, const Spoil& spoil) const;
 };
 
+/// The number in a variable of the environment.
+std::uint64_t number_in(const char* variable, std::uint64_t otherwise);
 /// BAOKEEPER_FAULT_STRIDE, _SEED and _KIND; without them every point. dev/test --deep sets the
 /// first two.
 Sample sample_from_environment();

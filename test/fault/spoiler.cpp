@@ -61,6 +61,12 @@ bool elect_again(sim::Fleet& fleet) {
 
 }  // namespace
 
+void Spoiler::arm(Spoil spoil) {
+  spoil_ = spoil;
+  counts_.clear();
+  hit_.clear();
+}
+
 void Spoiler::attach(scenario::OperatorLife& life) {
   life.api.on_crash = [this] { crashed_ = true; };
   life.bao.on_crash = [&api = life.api] { api.crash(); };
@@ -115,6 +121,7 @@ std::optional<sim::Fault> Spoiler::fault_of(const scenario::OperatorLife& life,
                                             const sim::Call& call) {
   const auto what = [&call] { return text_of(call.request); };
   const bool changes = call.write != 0 && call.request.verb != sim::Verb::Post;
+  writes_ += changes ? 1 : 0;
   if (changes && !life.leader && !call.request.write.unfenced && life.now() > began_at_ &&
       spoil_.kind == SpoilKind::LeaseLost && !hit_.empty()) {
     unfenced_.push_back(what());

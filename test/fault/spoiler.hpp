@@ -18,6 +18,8 @@ class Spoiler {
   explicit Spoiler(Spoil spoil) : spoil_(spoil) {}
   Spoiler(const Spoiler&) = delete;
 
+  /// Makes this the thing that goes wrong, at a point that is counted from now.
+  void arm(Spoil spoil);
   /// While rehearsing, nothing is counted and nothing spoiled: what another story is about.
   void rehearse(bool yes) { rehearsing_ = yes; }
   /// Asked at each point of an unspoiled run; where it says yes, that point is spoiled.
@@ -34,6 +36,8 @@ class Spoiler {
   bool elected_later_version() const { return elected_later_version_; }
 
   const Spoil& spoil() const { return spoil_; }
+  /// Of all lives of the operator, to the API server.
+  std::size_t writes() const { return writes_; }
   /// What was spoiled; "" when the point was never reached.
   const std::string& hit() const { return hit_; }
   async::TimePoint began_at() const { return began_at_; }
@@ -59,6 +63,7 @@ class Spoiler {
   std::map<std::string, std::uint64_t> read_at_;  // the API server's revision
   std::string hit_;
   std::vector<std::string> unfenced_;
+  std::size_t writes_ = 0;
   int tokens_on_their_way_ = 0;
   int tokens_at_risk_ = 0;
   bool initialized_ = false;

@@ -77,6 +77,7 @@ std::optional<std::string> BackupCommands::perform(const std::string& name,
       {"lose-jobs", &BackupCommands::lose_jobs},
       {"store", &BackupCommands::store},
       {"store-fails", &BackupCommands::store_fails},
+      {"store-away", &BackupCommands::store_away},
       {"spoil-snapshots", &BackupCommands::spoil_snapshots},
   };
   const auto found = commands.find(name);
@@ -268,6 +269,20 @@ std::string BackupCommands::store_fails(Arguments& arguments) {
       {calls.at(call),
        times.at(when),
        objectstore::make_problem(problems.at(problem), "The store says no.")});
+  return {};
+}
+
+/// store-away [no]: no call reaches the store from now on.
+std::string BackupCommands::store_away(Arguments& arguments) {
+  using Store = sim::MemoryStore;
+  std::string no;
+  arguments >> no;
+  const Store::Hook refuse = [](Store::Call call, unsigned) {
+    return Store::Fault{call,
+                        Store::When::Before,
+                        objectstore::make_problem(objectstore::Problem::Unreachable, "No answer.")};
+  };
+  world().objects.on_call(no.empty() ? refuse : Store::Hook());
   return {};
 }
 

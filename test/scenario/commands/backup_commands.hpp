@@ -45,6 +45,7 @@ class BackupCommands {
   std::string lose_jobs(Arguments& arguments);
   std::string store(Arguments& arguments);
   std::string store_fails(Arguments& arguments);
+  std::string store_away(Arguments& arguments);
   std::string spoil_snapshots(Arguments& arguments);
   World& world();
   kube::Object status_of(const std::string& name);
