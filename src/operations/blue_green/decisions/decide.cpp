@@ -74,16 +74,18 @@ std::chrono::seconds deadline_of(const BlueGreenStatus& status, const Wish& wish
 Step unwind_if_overdue(Step step, const Record& record, const Observation& seen) {
   const BlueGreenStatus& status = *record.blue_green;
   const bool waits_for_person = step.reason == "AwaitingPromotion";
-  if ((step.kind != Step::Kind::Wait && step.kind != Step::Kind::Act) || waits_for_person) {
+  // Unwinding first stops the Job, so a new attempt would put it off for ever.
+  const bool acts = step.kind == Step::Kind::Act ||
+                    (step.kind == Step::Kind::Note && step.note == Note::BeginJob);
+  if ((step.kind != Step::Kind::Wait && !acts) || waits_for_person) {
     return step;
   }
   const PhaseRow& row = row_of(*status.phase);
-  const phased::Deadline deadline{
-      .start = began_at(status),
-      .timeout = deadline_of(status, seen.wish),
-      .grace = phased::Grace{.watching_since = seen.watching_since,
-                             .cache_refreshed_at = seen.looked_again,
-                             .action_pending = step.kind == Step::Kind::Act}};
+  const phased::Deadline deadline{.start = began_at(status),
+                                  .timeout = deadline_of(status, seen.wish),
+                                  .grace = phased::Grace{.watching_since = seen.watching_since,
+                                                         .cache_refreshed_at = seen.looked_again,
+                                                         .action_pending = acts}};
   const auto state = phased::check_deadline(status, deadline, seen.now);
   if (state == phased::DeadlineState::NotReached) {
     if (step.kind == Step::Kind::Wait) {
