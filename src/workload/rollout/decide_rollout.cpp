@@ -78,9 +78,10 @@ bool is_needed(const Observation& seen, const PodView& pod) {
 
 /// Whether a restart costs nothing. One question without an answer does not show that: the server
 /// of a Ready pod may be the one that the quorum depends on. So may one with a stale cache.
+/// A server on a silent node would vote again as soon as that is back, and could not end before.
 bool serves_nobody(const Observation& seen, const PodView& pod) {
   const auto server = seen.servers.find(pod.ordinal);
-  return (!pod.ready && !pod.stale_cache && !is_needed(seen, pod) &&
+  return (!pod.ready && !pod.stale_cache && !pod.lost_since && !is_needed(seen, pod) &&
           !votes_without_serving(seen, pod)) ||
          (server != seen.servers.end() && server->second.answered && server->second.sealed);
 }
@@ -169,8 +170,8 @@ const PodView* left_behind(const Observation& seen) {
   const StatefulSetView& set = *seen.stateful_set;
   for (auto pod = seen.pods.rbegin(); pod != seen.pods.rend(); ++pod) {
     if (!set.on_delete && pod->first >= set.partition && !pod->second.deleting &&
-        !pod->second.ready && pod->second.revision != set.update_revision &&
-        !is_needed(seen, pod->second)) {
+        !pod->second.ready && !pod->second.lost_since &&
+        pod->second.revision != set.update_revision && !is_needed(seen, pod->second)) {
       return &pod->second;
     }
   }
