@@ -4,9 +4,12 @@ Up: the one-node cluster (started unless one lives), this tree's operator as an 
 versions. A cluster that was up before is left up afterwards.
 """
 
+import contextlib
+import fcntl
 import hashlib
 import json
 import pathlib
+from collections.abc import Iterator
 
 from dev import ROOT
 from dev.stage import CLUSTER_DIR, GIVEN_IMAGE_BINARY, IMAGE_BINARY, STATE, background, phase
@@ -14,6 +17,7 @@ from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 
 REPOSITORY = "docker.io/baokeeper/baokeeper"
 REGISTRY = pathlib.Path("/run/baokeeper-cluster")
+DAMAGED = CLUSTER_DIR / "damaged"
 
 
 def _step(what, *command):
@@ -65,8 +69,30 @@ def cluster_up():
         _remember(ours=born)
 
 
+@contextlib.contextmanager
+def damaging() -> Iterator[None]:
+    """If this process is killed in the block, it may leave anything frozen or cut off, so up() makes a new cluster."""
+    with open(DAMAGED, "w", encoding="ascii") as mark:
+        fcntl.flock(mark, fcntl.LOCK_EX)
+        yield
+        DAMAGED.unlink()
+
+
+def _was_left_damaged() -> bool:
+    try:
+        with open(DAMAGED, encoding="ascii") as mark:
+            fcntl.flock(mark, fcntl.LOCK_EX | fcntl.LOCK_NB)
+    except (FileNotFoundError, BlockingIOError):
+        return False
+    return True
+
+
 def up():
     """Idempotent; seconds when all is there, minutes the first time."""
+    if is_up() and _was_left_damaged():
+        down()
+        if is_up():
+            raise SystemExit("chaos was interrupted on this cluster, and may have left it damaged: run dev/cluster/down")
     before = _born() if is_up() else None
     parts = None if before else background.node_parts(STATE)
     try:

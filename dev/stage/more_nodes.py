@@ -177,6 +177,15 @@ class Node:
         finally:
             _shell(self.directory, "send_signal", "CONT", "kubelet")
 
+    @contextlib.contextmanager
+    def kubelet_is_dead(self) -> Iterator[None]:
+        """Its pods and their network go on."""
+        _shell(self.directory, "send_signal", "KILL", "kubelet")
+        try:
+            yield
+        finally:
+            self._start_kubelet()
+
     def _unmount(self, below: Path) -> None:
         mounts = [line.split()[1] for line in Path("/proc/mounts").read_text().splitlines()]
         if ours := sorted((mount for mount in mounts if mount.startswith(f"{below}/")), reverse=True):

@@ -23,7 +23,7 @@ def container_process(pod, container=0):
     listed = subprocess.run([*command, "tasks", "ls"], capture_output=True, text=True, check=True)
     for line in listed.stdout.splitlines():
         columns = line.split()
-        if columns[0] == wanted:
+        if columns[0] == wanted and columns[2] != "STOPPED":  # its process id may be 0, or another's by now
             return int(columns[1])
     raise AssertionError(f"no process of {pod['metadata']['name']}")
 
@@ -48,9 +48,9 @@ def server_process(pod):
     raise AssertionError(f"no server runs in {pod['metadata']['name']}")
 
 
-def tag_image(name, other):
-    """Gives an image that the node has a second name."""
-    command = ["ctr", "--address", str(CLUSTER_DIR / "containerd.sock"), "-n", "k8s.io"]
+def tag_image(name, other, directory=CLUSTER_DIR):
+    """Gives an image that the node of this directory has a second name."""
+    command = ["ctr", "--address", str(directory / "containerd.sock"), "-n", "k8s.io"]
     subprocess.run(
         [*command, "images", "tag", "--force", name, other], capture_output=True, check=True
     )

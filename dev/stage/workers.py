@@ -36,6 +36,17 @@ def only(allowed: Iterable[Node]) -> Iterator[None]:
         yield
 
 
+@contextlib.contextmanager
+def outside() -> Iterator[None]:
+    """New pods go to the first node meanwhile, which does not fail. Their volumes need the class `local`."""
+    with only([]):
+        cordon(FIRST, False)
+        try:
+            yield
+        finally:
+            cordon(FIRST)
+
+
 def _set_default_class(wanted: str) -> None:
     for name in ("local", "zonal"):
         default = {"storageclass.kubernetes.io/is-default-class": str(name == wanted).lower()}

@@ -99,7 +99,8 @@ class Story(Witnessed):
         api.delete("Namespace", None, self.namespace, missing_ok=True)
 
 
-def main():
+def prepare():
+    """Ends the program unless stories can be played. It may start the program again, in the cluster's network."""
     require_witness(sys.modules["__main__"])
     lacking = machine.lacks()
     if lacking:
@@ -110,6 +111,10 @@ def main():
     network.enter()
     if not installation.is_installed():
         installation.install()
+
+
+def main():
+    prepare()
     try:
         program = unittest.main(exit=False, verbosity=2, warnings="ignore")
     except Exception:  # a broken story file is a failure with its trace, not a skip

@@ -16,10 +16,10 @@ POLICY = "".join(
 class KeyStore:
     """One server, in `namespace`. As a context manager it is gone afterwards."""
 
-    def __init__(self, namespace):
+    def __init__(self, namespace, **spec):
         # Its servers take no clients but those that its network policy names.
         clients = {"from": [{"podSelector": {}}], "ports": [{"port": 8200, "protocol": "TCP"}]}
-        self.cluster = Cluster(namespace, NAME).create(1, network={"ingressRules": [clients]})
+        self.cluster = Cluster(namespace, NAME).create(1, network={"ingressRules": [clients]}, **spec)
         self.cluster.wait_running()
         self.ask("POST", "sys/mounts/transit", {"type": "transit"})
         self.ask("POST", f"transit/keys/{KEY}", {})
