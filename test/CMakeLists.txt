@@ -114,7 +114,7 @@ foreach(tier fuzz seeded)  # each builds what it needs
   set_tests_properties(${tier}_command PROPERTIES LABELS ${tier} TIMEOUT 5400)
 endforeach()
 
-foreach(directory toolchain docs crd sim job scenario fault contract live alerts layers style runner e2e release)
+foreach(directory toolchain docs crd sim job scenario fault contract live alerts layers style runner chaos e2e release)
   if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${directory}/CMakeLists.txt)
     add_subdirectory(${directory})
   endif()

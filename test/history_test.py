@@ -1,36 +1,111 @@
-"""The check of the chaos story finds each kind of mistake, and nothing in a right history."""
+"""What the clients of the chaos story are told enters their history as no more and no less than it proves."""
 
+import contextlib
+import io
+import json
+import random
 import unittest
 
-from dev.stage.clients.history import Write, mistakes
+from dev.stage.chaos.traffic import Failed, Session, Traffic
+from dev.stage.clients.history import Call, narrowed
+
+LEADS = 200, {"is_self": True, "leader_address": "a", "active_time": "noon"}
+FOLLOWS = 200, {"leader_address": "b"}
 
 
-class History(unittest.TestCase):
-    def test_a_write_without_an_answer_may_be_there_or_not(self):
-        writes = [Write(0, 1, True, "a"), Write(1, 2, False, "b"), Write(2, 3, False, "c")]
-        self.assertEqual(mistakes(writes, {"a", "b"}, 0), [])
+class Connection:
+    """Gives the answers in their order. None is a timeout."""
 
-    def test_lost_and_invented_keys(self):
-        self.assertEqual(
-            mistakes([Write(0, 1, True, "a")], {"b"}, 0),
-            ["a was acknowledged and is lost", "b is there, and nobody wrote it"],
-        )
+    def __init__(self, answers):
+        self._answers = list(answers)
 
-    def test_two_leaders(self):
-        writes = [Write(0, 2, True, version=1), Write(1, 3, True, version=1)]
-        self.assertEqual(mistakes(writes, set(), 1), ["two clients were told that they wrote version 1"])
+    def request(self, *_request):
+        pass
 
-    def test_a_counter_that_goes_back(self):
-        writes = [Write(0, 1, True, version=5), Write(2, 3, True, version=4)]
-        self.assertEqual(
-            mistakes(writes, set(), 4),
-            ["the counter went back after version 5", "the counter is 4, and version 5 was acknowledged"],
-        )
+    def getresponse(self):
+        if not (given := self._answers.pop(0)):
+            raise TimeoutError
+        answer = io.BytesIO(json.dumps(given[1]).encode())
+        answer.status = given[0]  # type: ignore[attr-defined]
+        return answer
 
-    def test_a_restore_takes_back_only_what_came_after_its_backup(self):
-        writes = [Write(0, 1, True, "before"), Write(3, 4, True, "between"), Write(6, 7, True, "after")]
-        self.assertEqual(mistakes(writes, {"before", "after"}, 0, [(2, 5)]), [])
-        self.assertEqual(len(mistakes(writes, set(), 0, [(2, 5)])), 2)
+
+def session(*answers):
+    return Session(Connection(answers), "token", "-active")
+
+
+class Chooses(random.Random):
+    """Makes Traffic.change() take its request of this name."""
+
+    def __init__(self, name):
+        super().__init__()
+        self._name = name
+
+    def choices(self, population, *_weights, **_more):
+        return [one for one in population if one.__name__ == self._name]
+
+
+class Answers(unittest.TestCase):
+    def setUp(self):
+        self.traffic = Traffic()
+
+    def change(self, name, *answers):
+        with contextlib.suppress(Failed):
+            self.traffic.change(session(*answers), Chooses(name))
+
+    def read(self, key, *answers):
+        """The values that have entered the history."""
+        before = len(self.traffic.history.calls())
+        with contextlib.suppress(Failed):
+            self.traffic.read_at_leader(session(*answers), [key])
+        return [call.value for call in self.traffic.history.calls()[before:]]
+
+    def test_only_success_ends_a_write(self):
+        for answer in ((204, None), None, (500, {}), (503, {}), (307, None)):
+            self.change("_add", answer)
+        self.assertEqual([call.ended is not None for call in self.traffic.history.calls()], [True, False, False, False, False])
+
+    def test_a_refused_check_and_set_is_no_write(self):
+        seen = 200, {"data": {"metadata": {"version": 4}}}
+        self.change("_count", seen, (400, {"errors": ["check-and-set parameter did not match the current version"]}))
+        self.change("_count", seen, (400, {"errors": ["something else"]}))
+        self.assertEqual([(call.expects, call.value, call.ended) for call in self.traffic.history.calls()], [("4", "5", None)])
+
+    def test_a_read_counts_only_within_one_term_of_the_leader(self):
+        value, leads_again = (200, {"data": {"value": "7"}}), (200, {**LEADS[1], "active_time": "later"})
+        self.assertEqual(self.read("shared/0", LEADS, value, LEADS), ["7"])
+        for answers in ((FOLLOWS,), (LEADS, value, FOLLOWS), (LEADS, value, leads_again), (LEADS, value, None)):
+            self.assertEqual(self.read("shared/0", *answers), [])
+
+    def test_an_error_is_no_missing_key(self):
+        self.assertEqual(self.read("shared/0", LEADS, (404, {"errors": []}), LEADS), [""])
+        for answer in ((404, {"errors": ["no handler for route"]}), (403, {"errors": ["permission denied"]}), (500, {}), None):
+            self.assertEqual(self.read("shared/0", LEADS, answer, LEADS), [])
+
+    def test_a_token_works_or_is_denied_and_stays_secret(self):
+        self.change("_create_or_revoke", (200, {"auth": {"client_token": "s.secret"}}))
+        self.assertEqual(self.read("token/0", LEADS, (200, {}), LEADS), ["valid"])
+        self.assertEqual(self.read("token/0", LEADS, (403, {"errors": ["permission denied"]}), LEADS), [""])
+        self.assertEqual(self.read("token/0", LEADS, (500, {}), LEADS), [])
+        self.assertNotIn("s.secret", str(self.traffic.history.calls()))
+
+
+class Narrowing(unittest.TestCase):
+    def moments(self, restore_ended=40, **writes):
+        """Each write is (when it began, whether it is there afterwards), and takes a second."""
+        calls = [Call("backup", 10, 20), Call("restore", 30, restore_ended)]
+        for name, (began, kept) in writes.items():
+            calls += [Call("write", began, began + 1, f"added/{name}", "x"), Call("read", 60, 61, f"added/{name}", "x" * kept)]
+        return [(call.began, call.ended) for call in narrowed(calls) if not call.key]
+
+    def test_the_writes_around_them_say_when_backup_and_restore_took_effect(self):
+        self.assertEqual(self.moments(a=(12, True), b=(14, False), c=(33, False), d=(35, True)), [(12, 15), (33, 36)])
+
+    def test_a_loss_outside_them_widens_nothing(self):
+        self.assertEqual(self.moments(a=(2, False), b=(50, False)), [(10, 20), (30, 40)])
+
+    def test_a_restore_that_has_not_ended_stays_open(self):
+        self.assertEqual(self.moments(None, a=(14, False)), [(10, 20), (30, None)])
 
 
 if __name__ == "__main__":

@@ -36,7 +36,8 @@ endforeach()
 # The first time they build Flux, Argo CD or a release.
 set_tests_properties(e2e_flux e2e_argocd e2e_waiting_tools e2e_release_files e2e_external_secrets e2e_applications e2e_imported e2e_switch_chart
   e2e_switch_clients e2e_switch_vault PROPERTIES TIMEOUT 3600)
-set_tests_properties(e2e_chaos e2e_from_bucket e2e_leave e2e_operator_killed PROPERTIES TIMEOUT 1800)
+set_tests_properties(e2e_chaos PROPERTIES TIMEOUT 2400)
+set_tests_properties(e2e_from_bucket e2e_leave e2e_operator_killed PROPERTIES TIMEOUT 1800)
 foreach(story ${on_workers})
   set_tests_properties(e2e_${story} PROPERTIES TIMEOUT 2400 COST 400)
   baokeeper_label(needs=programs e2e_${story})

@@ -1,18 +1,19 @@
-"""Things that fail on the node, one at a time. Each ends by itself; what it broke is the operator's to repair.
+"""Processes, pods and objects that fail. Each fault ends by itself; what it broke is the operator's to repair.
 
-Everything here aims at processes and objects of the test's own node. REQUIRES: root, the node's network.
+Everything here aims at processes and objects of the test's own node. REQUIRES: root, the node's network, three workers.
 """
 
 import contextlib
 import datetime
 import http.client
+import itertools
 import os
 import signal
 import subprocess
 import time
 
 from dev import ROOT
-from dev.stage import CLUSTER_DIR, installation, node
+from dev.stage import CLUSTER_DIR, installation, node, workers
 from dev.stage.clients import api
 from dev.stage.clients.cluster import is_ready
 from dev.stage.waiting import TimedOut, until
@@ -21,6 +22,9 @@ from dev.stage.waiting import TimedOut, until
 OUTAGES = (OSError, http.client.HTTPException, api.Refused, TimedOut, LookupError, TypeError, StopIteration)
 SECONDS = 10
 LONGER_THAN_A_LEASE = 20
+# A leader that has hung for 12 s is killed, and starts again 25 s later.
+SHORT_OR_LONG_SECONDS = (10, 30, 60)
+RAFT_PORT = "8201"
 
 
 def patiently(act, seconds=120):
@@ -44,13 +48,16 @@ def freeze(process, seconds):
             os.kill(process, signal.SIGCONT)
 
 
-def cut_off(process, seconds):
-    """Its pod loses every packet from and to others. The network is held open: the process may end."""
+def cut_off(process, seconds, matches=((),)):
+    """Its pod loses every packet from and to others, or those that one of `matches` describes.
+
+    The network is held open: the process may end.
+    """
     with open(f"/proc/{process}/ns/net", "rb") as network:
         inside = ["nsenter", f"--net=/proc/{os.getpid()}/fd/{network.fileno()}", "iptables", "-w"]
         for action, pause in (("-I", seconds), ("-D", 0)):
-            for rule in (["INPUT", "-i"], ["OUTPUT", "-o"]):
-                subprocess.run([*inside, action, *rule, "eth0", "-j", "DROP"], check=True)
+            for rule, match in itertools.product((["INPUT", "-i"], ["OUTPUT", "-o"]), matches):
+                subprocess.run([*inside, action, *rule, "eth0", *match, "-j", "DROP"], check=True)
             time.sleep(pause)
 
 
@@ -60,24 +67,23 @@ def cluster_command(*words):
 
 
 class Faults:
-    """Each method that `all` names is one fault, of `cluster` where it concerns a cluster."""
+    """Each public method is one fault, of `cluster` where it concerns a cluster."""
 
     def __init__(self, chance):
-        self._chance = chance
-        self.all = [
-            getattr(self, name)
-            for name in (
-                "operator_killed operator_frozen operator_cut_off server_killed pod_lost server_frozen server_cut_off "
-                "disk_refuses volume_lost kubelet_killed api_server_killed etcd_frozen signing_key_changed "
-                "tokens_revoked authority_lost lease_from_another_clock"
-            ).split()
-        ]
+        self._chance, self.victim = chance, ""
 
     def _server(self, cluster):
         """The leader in half of the cases."""
         pods = [pod for pod in cluster.pods() if is_ready(pod)]
         leaders = [pod for pod in pods if pod["metadata"]["labels"].get("openbao-active") == "true"]
-        return self._chance.choice(self._chance.choice([pods, leaders or pods]))
+        pod = self._chance.choice(self._chance.choice([pods, leaders or pods]))
+        self.victim = f"{pod['metadata']['name']}{' (the leader)' * (pod in leaders)} on {pod['spec']['nodeName']}"
+        return pod
+
+    def _lasts(self, choices):
+        seconds = self._chance.choice(choices)
+        self.victim += f", {seconds} s"
+        return seconds
 
     @staticmethod
     def _operator():
@@ -104,6 +110,11 @@ class Faults:
     def server_cut_off(self, cluster):
         cut_off(node.server_process(self._server(cluster)), SECONDS)
 
+    def server_cut_from_peers(self, cluster):
+        """Clients still reach it, so a leader that does not notice would answer them from old data."""
+        matches = [("-p", protocol, end, RAFT_PORT) for protocol in ("tcp", "udp") for end in ("--sport", "--dport")]
+        cut_off(node.server_process(self._server(cluster)), self._lasts(SHORT_OR_LONG_SECONDS), matches)
+
     def disk_refuses(self, cluster):
         """Every write of the server to a file fails."""
         process = node.server_process(self._server(cluster))
@@ -116,6 +127,7 @@ class Faults:
 
     def volume_lost(self, cluster):
         """Only where all are well: without a majority of the volumes nobody could keep the data."""
+        cluster.forget_login()  # a restore or another fault may have ended it
         peers = cluster.peers()
         if len(peers) < 3 or not all(peers.values()) or sum(map(is_ready, cluster.pods())) != len(peers):
             raise LookupError("not every server is well")
@@ -136,8 +148,9 @@ class Faults:
 
         until(f"the volume of {name} to go", lambda: patiently(is_gone), 120, 1)
 
-    def kubelet_killed(self, _cluster):
-        cluster_command("restart", "kubelet", str(SECONDS))
+    def kubelet_killed(self, cluster):
+        with workers.node_of(self._server(cluster)).kubelet_is_dead():
+            time.sleep(SECONDS)
 
     def api_server_killed(self, _cluster):
         cluster_command("restart", "apiserver", str(SECONDS // 2))
@@ -152,6 +165,7 @@ class Faults:
         """Of the operator, of its Jobs and of the clients. REQUIRES: they log in, and use no root token."""
 
         def revoke():
+            cluster.forget_login()
             path = "sys/leases/revoke-prefix/auth/jwt-operator"
             status, _answer = cluster.service("-active").call("PUT", path, {}, cluster.token())
             if status not in (200, 202, 204):

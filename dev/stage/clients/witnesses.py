@@ -1,33 +1,72 @@
-"""Two clients of one cluster, behind two Services, that write all the time and keep a history."""
+"""Three clients of one cluster that work all the time: two write, each behind another Service, and one reads at the leader."""
 
-import collections
 import contextlib
-import itertools
+import functools
+import random
+import ssl
 import threading
 import time
 
 from dev.stage.cases.chaos import OUTAGES, patiently
-from dev.stage.clients import api, history
+from dev.stage.chaos.availability import Attempt
+from dev.stage.chaos.traffic import Failed, Session, Traffic
+from dev.stage.clients import self_init
 from dev.stage.clients.openbao import Endpoint
+from dev.stage.waiting import until
 
 PERIOD_SECONDS = 0.25
 PATIENCE_SECONDS = 2
-COUNTER = "counted/data/counter"
+KEYS_AT_A_TIME = 50
+
+
+class Client:
+    """Behind one Service. As a real one does, it logs in again, and takes a new CA from the Secret."""
+
+    def __init__(self, cluster, suffix):
+        self._cluster, self._suffix = cluster, suffix
+        # Read here: the first fault may take the CA or the API server away before a thread has begun.
+        self._endpoint, self._token, self._authorities = cluster.service(suffix), cluster.token(), {cluster.ca()}
+        self._logs_in = not cluster.secret("-root-token")
+
+    def attempt(self, act):
+        """Calls act(session) on a new connection. What went wrong, or "" if nothing did."""
+        try:
+            connection = self._endpoint.connect(PATIENCE_SECONDS)
+        except ssl.SSLCertVerificationError:
+            with contextlib.suppress(*OUTAGES):
+                self._authorities.add(self._cluster.ca())
+                self._endpoint = Endpoint(self._endpoint.address, "".join(self._authorities), self._endpoint.server_name)
+            return "unknown CA"
+        except OSError:
+            return "no connection"  # nothing was sent, so the history has nothing to allow for
+        try:
+            with contextlib.closing(connection):
+                act(Session(connection, self._token, self._suffix))
+        except Failed as failure:
+            if str(failure) == "403" and self._logs_in:
+                with contextlib.suppress(*OUTAGES):
+                    self._token = self_init.login(self._cluster.namespace, self._endpoint) or self._token
+            return str(failure)
+        return ""
 
 
 class Witnesses:
-    """They write from __enter__ to __exit__."""
+    """They work from __enter__ to __exit__."""
 
-    def __init__(self, cluster):
-        self.cluster, self.writes, self.undone = cluster, [], []
-        self._answers, self._died = [], False
+    def __init__(self, cluster, seed):
+        self.cluster, self.traffic, self.attempts = cluster, Traffic(), []
         cluster.enable_store()
         mount = {"type": "kv", "options": {"version": "2"}}
         cluster.leader_endpoint().call("POST", "sys/mounts/counted", mount, cluster.token())
-        self._over = threading.Event()
-        # Read here: the first fault may take the CA or the API server away before a thread has begun.
-        clients = [(one, cluster.service(one), cluster.token(), {cluster.ca()}) for one in ("-active", "-public")]
-        self._threads = [threading.Thread(target=self._run, args=client, daemon=True) for client in clients]
+        until("the new mount to serve", lambda: cluster.leader_endpoint().call("GET", "counted/config", None, cluster.token())[0] == 200)
+        cluster.wait_following()
+        self._over, self._errors = threading.Event(), []
+        self._rereader, self._read_back = Client(cluster, "-active"), 0
+        work = [("writer", "-active", self.traffic.change), ("writer", "-public", self.traffic.change), ("reader", "-active", self.traffic.read_some)]
+        self._threads = [
+            threading.Thread(target=self._run, args=(f"{role} at {suffix}", Client(cluster, suffix), act, seed), daemon=True)
+            for role, suffix, act in work
+        ]
 
     def __enter__(self):
         for thread in self._threads:
@@ -35,54 +74,41 @@ class Witnesses:
         return self
 
     def __exit__(self, *_error):
-        self._died = not all(thread.is_alive() for thread in self._threads)
         self._over.set()
         for thread in self._threads:
             thread.join()
+        self.check_alive()
 
-    def _run(self, suffix, endpoint, token, authorities):
-        for turn in itertools.count():
-            if self._over.wait(PERIOD_SECONDS):
-                return
-            status = self._add(endpoint, token, f"{suffix[1:]}-{turn}") if turn % 2 else self._count(endpoint, token)
-            self._answers.append((time.monotonic(), status))
-            # As a client does: it logs in again, and takes a new CA from the Secret.
-            with contextlib.suppress(*OUTAGES):
-                if status == 403:
-                    self.cluster.forget_login()
-                    token = self.cluster.token()
-                elif status == 0:
-                    authorities.add(self.cluster.ca())
-                    endpoint = Endpoint(endpoint.address, "".join(authorities), endpoint.server_name)
+    def _run(self, name, client, act, seed):
+        act = functools.partial(act, chance=random.Random(f"{seed} {self.cluster.name} {name}"))
+        try:
+            while not self._over.is_set():
+                began, trouble = time.monotonic(), client.attempt(act)
+                self._over.wait(PERIOD_SECONDS)
+                self.attempts.append(Attempt(began, time.monotonic(), trouble and f"{name}: {trouble}"))
+        except Exception as error:
+            self._errors.append(error)
 
-    def _add(self, endpoint, token, key):
-        began = time.monotonic()
-        status, _answer = endpoint.call("PUT", f"kv/added/{key}", {"value": key}, token, PATIENCE_SECONDS)
-        self.writes.append(history.Write(began, time.monotonic(), status == 204, key))
-        return status
+    def check_alive(self):
+        if self._errors:
+            raise AssertionError(f"a client of {self.cluster} ended too early") from self._errors[0]
 
-    def _count(self, endpoint, token):
-        status, answer = endpoint.call("GET", COUNTER, None, token, PATIENCE_SECONDS)
-        if status not in (200, 404):
-            return status
-        body = {"options": {"cas": api.at(answer, "data", "metadata", "version", default=0)}, "data": {"a": "b"}}
-        began = time.monotonic()
-        status, answer = endpoint.call("PUT", COUNTER, body, token, PATIENCE_SECONDS)
-        version = api.at(answer, "data", "version", default=0)
-        self.writes.append(history.Write(began, time.monotonic(), version > 0, version=version))
-        return status
+    def read_back(self, seconds):
+        """Reads at the leader every key that has changed since the last time. False if that took longer than `seconds`."""
+        end, changed = time.monotonic() + seconds, len(self.traffic.changed)
+        while self._read_back < changed and time.monotonic() < end:
+            keys = self.traffic.changed[self._read_back : self._read_back + KEYS_AT_A_TIME]
+            if self._rereader.attempt(functools.partial(self.traffic.read_at_leader, keys=sorted(set(keys)))):
+                time.sleep(1)
+            else:
+                self._read_back += len(keys)
+        return self._read_back >= changed
 
-    def answers(self, began, seconds):
-        """How often each HTTP status came in that time; 0 is no answer."""
-        return dict(collections.Counter(status for at, status in self._answers if began < at < began + seconds))
-
-    def mistakes(self):
-        """Every server has to have everything. REQUIRES: they have stopped, and the cluster is well."""
+    def read_everywhere(self):
+        """Reads every key at every server. REQUIRES: the clients have stopped, and the cluster is well."""
         self.cluster.forget_login()
         patiently(self.cluster.wait_following)
-        found, token = ["a client ended too early"] if self._died else [], self.cluster.token()
         for name, server in self.cluster.servers().items():
-            keys = server.call("GET", "kv/added?list=true", token=token, timeout=30)[1]["data"]["keys"]
-            counter = server.call("GET", COUNTER, token=token)[1]["data"]["metadata"]["version"]
-            found += [f"{name}: {one}" for one in history.mistakes(self.writes, set(keys), counter, self.undone)]
-        return found
+            with contextlib.closing(server.connect(30)) as connection:
+                session = Session(connection, self.cluster.token(), name)
+                self.traffic.read_at_rest(session, sorted({*self.traffic.changed, *self.traffic.listed(session)}))

@@ -1,197 +1,206 @@
-"""Three clusters are upgraded, backed up, restored and get other seals while everything around them fails.
-No acknowledged write is lost, every operation ends, and nobody helps.
+"""Three clusters on three workers are upgraded, backed up, restored and get other seals while everything around them fails.
+Porcupine accepts what their clients were told, every operation ends, Ready is not True for long while clients fail, and nobody helps.
 
-CHAOS_MINUTES (5) is how long things fail. CHAOS_SEED repeats the order of the faults, not their timing.
+CHAOS_MINUTES (5) is how long things fail, in parts of CHAOS_PART_MINUTES (60). With CHAOS_RUN=NAME the same command continues an
+interrupted run. CHAOS_SEED repeats the order of the faults, not their timing. CHAOS_FAULTS=NAME,NAME plays only those faults.
 """
 
 import collections
 import concurrent.futures
 import contextlib
-import itertools
+import math
 import os
+import pathlib
 import random
+import re
+import shutil
+import subprocess
 import threading
 import time
 
-from dev.stage import node
-from dev.stage.cases.chaos import OUTAGES, Faults, patiently
+from dev import ROOT
+from dev.sandbox import volumes
+from dev.stage import bring_up, installation, results
+from dev.stage.cases.chaos import OUTAGES
 from dev.stage.cases.store_story import StoreStory
-from dev.stage.cases.story import main
-from dev.stage.clients import api, backing_up, blue_green, history, restoring, self_init
-from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
-from dev.stage.clients.witnesses import Witnesses
-from dev.stage.services.key_store import STATIC, KeyStore
-from dev.stage.waiting import until
+from dev.stage.cases.story import EVIDENCE, SKIPPED, main, prepare
+from dev.stage.cases.workers_story import WorkersStory
+from dev.stage.chaos import judge, parts, plan, pod_logs
+from dev.stage.chaos.availability import Span
+from dev.stage.chaos.machines import MachineFaults
+from dev.stage.chaos.observer import COUNTED_AS, TOKENS_COUNTED_AS, Observer
+from dev.stage.chaos.operations import Operations
 
 MINUTES = float(os.environ.get("CHAOS_MINUTES", "5"))
+PART_MINUTES = float(os.environ.get("CHAOS_PART_MINUTES", "60"))
+RUN = os.environ.get("CHAOS_RUN", "")
 SEED = int(os.environ.get("CHAOS_SEED", time.time()))
+FAULTS = os.environ.get("CHAOS_FAULTS", ",".join(plan.ALL)).split(",")
 PAUSE_SECONDS = 10
-OPERATION_SECONDS = 900
-IMAGES = [f"docker.io/openbao/openbao{name}:{NEWER_VERSION}" for name in ("-again", "")]
+CHECKPOINT_SECONDS = 120
+MOST_SECONDS_FAILING_UNDER_READY = 20
 
 
-def releases():
-    """There are three versions. After them the same program comes under another name each time."""
-    yield from ({"version": VERSION}, {"version": NEWER_VERSION})
-    yield from ({"image": image} for image in itertools.cycle(IMAGES))
+class Chaos(WorkersStory, StoreStory):
+    """One start of one part. play() says which."""
 
+    long_run: parts.Run
+    part: parts.Part
+    directory: pathlib.Path
 
-def is_settled(cluster):
-    found = cluster.object()
-    spec, status = found["spec"], found["status"]
-    ready = next(one for one in status["conditions"] if one["type"] == "Ready")
-    return (
-        (ready["status"], ready["observedGeneration"]) == ("True", found["metadata"]["generation"])
-        and status["currentVersion"] == spec["version"]
-        and spec.get("image") in (None, status["release"]["image"])
-        and not {"operationLock", "upgrade"} & set(status)
-        and not {"keyRotation", "sealChange"} & set(status["workload"])
-    )
-
-
-class Chaos(StoreStory):
     def setUp(self):
+        self.log = self.enterContext(open(self.directory / "log.txt", "w", buffering=1, encoding="utf-8"))
         super().setUp()
-        print(f"  CHAOS_SEED={SEED}", flush=True)
-        self.began, self.over, self.counts = time.monotonic(), threading.Event(), collections.Counter()
-        self.submitting = threading.Lock()
-        node.tag_image(IMAGES[1], IMAGES[0])
-        spec = {"version": OLDER_VERSION, "service": {"type": "ClusterIP"}}
-        self.sealed = self.cluster("sealed").create(**spec)
-        self.colours = self.cluster("colours").create(**spec, upgrade=blue_green.SPEC, selfInit=self_init.spec(self.namespace))
-        self.restored = self.cluster("restored").create(**spec, **backing_up.spec(self.namespace, self.store))
-        self.keys = KeyStore(self.namespace)
-        self.keys.keep(self.keys.token)
-        for cluster in self.clusters:
-            cluster.wait_running().wait_voters(3)
-        self.witnesses = {cluster: Witnesses(cluster) for cluster in self.clusters}
-        self.clusters.append(self.keys.cluster)
+        self.enterContext(pod_logs.kept_in(self.directory / "pods"))
+        self.noting = threading.Lock()
+        self.start, self.counts, self.wrong = self.part.starts[-1], collections.Counter(), []
+        self.operations = Operations(self.cluster, self.store, self.start.seed, self.count)
+        self.clusters.append(self.operations.keys.cluster)
+        self.observer = Observer(self.operations.clusters, self.start.seed, self.directory, lambda found: self._print_status("", found, 0))
 
-    def say(self, what, about=""):
+    def say(self, text):
+        super().say(text)
+        if not self.log.closed:
+            print(time.strftime("%H:%M:%S"), text, file=self.log)
+
+    def count(self, what, about):
         self.counts[what] += 1
-        print(f"  {time.monotonic() - self.began:5.0f} s  {what} {about}", flush=True)
+        self.say(f"{what}: {about}")
 
-    def wait(self, cluster, what, condition):
-        return until(f"{what} of {cluster}", lambda: patiently(condition), OPERATION_SECONDS, 1, cluster.describe)
+    def strike(self, strike):
+        time.sleep(strike.delay)
+        operations = self.operations
+        cluster = next(one for one in operations.clusters if one.name == strike.cluster)
+        with contextlib.ExitStack() as sparing:
+            if strike.fault in plan.OF_NODES:  # every node has a server of the restored cluster
+                sparing.enter_context(operations.restoring)
+            elif cluster is operations.restored and operations.restoring.acquire(blocking=False):
+                sparing.callback(operations.restoring.release)
+            elif cluster is operations.restored:
+                cluster = operations.colours
+            faults = MachineFaults(random.Random(strike.seed), sparing.close)
+            self.say(f"{strike.fault} begins ({cluster.name})")
+            began, name = time.monotonic(), strike.fault
+            with self.noting:
+                place = len(self.observer.faults)
+                self.observer.faults.append(Span(began, math.inf, name))
+            try:
+                getattr(faults, strike.fault)(cluster)
+                name = f"{name} {faults.victim or cluster.name * (name in plan.OF_CREDENTIALS)}".strip()
+                self.counts.update(["faults", f"faults of the kind {strike.fault}"])
+                self.say(f"{name}: over")
+            except (*OUTAGES, AssertionError) as why:
+                name += " (no victim)"
+                self.count("faults that found no victim", f"{strike.fault} {why!r}")
+            self.observer.faults[place] = Span(began, time.monotonic(), name)
 
-    def change(self, cluster, what, **spec):
-        if not self.over.is_set():
-            patiently(lambda: cluster.change(**spec))
-            self.wait(cluster, f"the end of the {what}", lambda: is_settled(cluster))
-            self.say(what, cluster.name)
-
-    def change_seals(self):
-        for turn, release in enumerate(releases()):
-            if self.over.is_set():
+    def break_things(self, pool, working, minutes):
+        for turn in plan.turns(self.start.seed, FAULTS):
+            if time.monotonic() > self.began + minutes * 60 or any(one.done() for one in working):
                 return
-            self.change(self.sealed, "rolling upgrade", **release)
-            seals = ({"static": {"currentKeyID": f"key-{turn}"}}, {"static": None, **self.keys.unseal()}, STATIC)
-            self.change(self.sealed, "seal change", unseal=seals[turn % 3])
+            list(pool.map(self.strike, turn))
+            time.sleep(PAUSE_SECONDS)
 
-    def change_colours(self):
-        for release in releases():
-            self.change(self.colours, "blue-green upgrade", **release)
-            if self.over.wait(PAUSE_SECONDS):
-                return
+    def keep(self, until):
+        self.wrong = self.observer.sum_up(self.start, dict(self.counts))
+        self.start.minutes = (until - self.began) / 60
+        self.long_run.save(self.part)
 
-    def back_up_and_restore(self):
-        for turn, release in enumerate(releases()):
-            if self.over.is_set():
-                return
-            began = time.monotonic()
-            if key := self.back_up(f"turn-{turn}"):
-                self.restore(f"turn-{turn}", key, began)
-            self.change(self.restored, "rolling upgrade", **release)
-            self.over.wait(4 * PAUSE_SECONDS)  # writes that no restore takes back
+    def keep_checkpoints(self):
+        """Minutes count once everything that was written in them has been read back and judged."""
+        while not self.operations.over.wait(CHECKPOINT_SECONDS):
+            now = time.monotonic()
+            for witnesses in self.observer.witnesses.values():
+                witnesses.check_alive()
+            if all(witnesses.read_back(CHECKPOINT_SECONDS) for witnesses in self.observer.witnesses.values()):
+                self.keep(now)
+                self.say(f"{self.start.minutes:.1f} minutes are judged and kept{''.join(f'; WRONG {one}' for one in self.wrong)}")
 
-    def back_up(self, name):
-        """Its key. A backup may fail: the next one on the schedule would take its place."""
-        cluster = self.restored
-        before = patiently(lambda: backing_up.status(cluster))
-        patiently(lambda: backing_up.ask(cluster, name))
-
-        def ended():
-            now = backing_up.status(cluster)
-            moved = any(now.get(count, 0) > before.get(count, 0) for count in ("successfulBackups", "consecutiveFailures"))
-            return now if moved and "active" not in now else None
-
-        after = self.wait(cluster, "the end of a backup", ended)
-        good = after.get("successfulBackups") != before.get("successfulBackups")
-        self.say("backup" if good else "backup that failed", "" if good else after.get("lastFailureMessage"))
-        return after["lastBackupName"] if good else None
-
-    def restore(self, name, key, began):
-        """A restore that loses its server while it sends the snapshot stops for a person, on purpose. So the
-        servers of this cluster are spared meanwhile; everything else goes on failing."""
-        cluster = self.restored
-
-        def create():
-            if not api.get("OpenBaoRestore", self.namespace, name):
-                restoring.create(cluster, name, self.store, key)
-
-        def ended():
-            found = restoring.status(cluster, name)
-            self.assertNotEqual(found.get("phase"), "Unknown", found)
-            return found if found.get("phase") in restoring.OVER and restoring.is_let_go(cluster) else None
-
-        with self.submitting:
-            patiently(create)
-            found = self.wait(cluster, "the end of a restore", ended)
-        if found["phase"] == "Completed":
-            self.witnesses[cluster].undone.append((began, time.monotonic()))
-            self.say("restore", cluster.name)
-        else:
-            self.say("restore that changed nothing", found.get("message"))
-
-    def break_things(self, operations):
-        chance = random.Random(SEED)
-        faults, end = Faults(random.Random(SEED)), time.monotonic() + MINUTES * 60
-        while True:
-            for fault in chance.sample(faults.all, len(faults.all)):
-                if time.monotonic() > end or any(one.done() for one in operations):
-                    return
-                with_root_token = [] if fault == faults.tokens_revoked else [self.sealed]
-                cluster = chance.choice([*with_root_token, self.colours, self.restored])
-                with contextlib.ExitStack() as held:
-                    if cluster is self.restored and self.submitting.acquire(blocking=False):
-                        held.callback(self.submitting.release)
-                    elif cluster is self.restored:
-                        cluster = self.colours
-                    try:
-                        fault(cluster)
-                        self.say("fault", f"{fault.__name__} {cluster.name}")
-                    except (*OUTAGES, AssertionError) as why:
-                        self.say("fault that found no victim", f"{fault.__name__} {why!r}")
-                time.sleep(PAUSE_SECONDS)
+    def play_faults(self):
+        operations, history = self.operations, self.observer.witnesses["restored"].traffic.history
+        with concurrent.futures.ThreadPoolExecutor(8) as pool:
+            minutes = self.part.minutes_left
+            working = [pool.submit(one) for one in (operations.change_seals, operations.change_colours, self.keep_checkpoints)]
+            working.append(pool.submit(operations.back_up_and_restore, history))
+            try:
+                self.break_things(pool, working, minutes)
+            finally:
+                self.calm = time.monotonic()
+                operations.over.set()
+            self.say("the faults are over")
+            for one in working:
+                one.result()
+        operations.wait_repaired()
+        self.record(seconds_until_all_was_well=time.monotonic() - self.calm)
 
     def test_nothing_is_lost_and_nobody_helps(self):
-        with contextlib.ExitStack() as writing, concurrent.futures.ThreadPoolExecutor() as pool:
-            for witnesses in self.witnesses.values():
-                writing.enter_context(witnesses)
-            operations = [pool.submit(one) for one in (self.change_seals, self.change_colours, self.back_up_and_restore)]
-            try:
-                self.break_things(operations)
-            finally:
-                self.over.set()
-            calm = time.monotonic()
-            for one in operations:
-                one.result()
-            for cluster in self.witnesses:
-                self.wait(cluster, "the repair", lambda: is_settled(cluster))
-                cluster.forget_login()
-                patiently(lambda: cluster.wait_voters(3), 300)
-            self.record(seconds_until_all_was_well=time.monotonic() - calm)
-        self.record(**{what.replace(" ", "_"): count for what, count in self.counts.items()})
-        for cluster, witnesses in self.witnesses.items():
-            acknowledged = sum(write.acknowledged for write in witnesses.writes)
-            gap, began = history.longest_gap(witnesses.writes)
-            when, answers = began - self.began, witnesses.answers(began, gap)
-            print(f"  {cluster.name} took no write for {gap:.0f} s from {when:.0f} s on; answers: {answers}", flush=True)
-            self.record(**{f"{cluster.name}_acknowledged_writes": acknowledged, f"{cluster.name}_longest_gap": gap})
-            self.assertEqual(witnesses.mistakes()[:10], [])
-            self.assertGreater(acknowledged, len(witnesses.writes) // 4)
-        self.assertGreater(self.counts["fault"], MINUTES)
+        self.began = self.calm = time.monotonic()
+        try:
+            with self.observer.watching():
+                self.play_faults()
+            for witnesses in self.observer.witnesses.values():
+                witnesses.read_everywhere()
+        except Exception:
+            for witnesses in self.observer.witnesses.values():
+                witnesses.read_back(CHECKPOINT_SECONDS)
+            raise
+        finally:
+            self.keep(self.calm)
+        for log in (self.directory / "pods").iterdir():
+            self.secrets.hear(log.name, log.read_text(errors="replace"))
+        self.assertEqual(self.wrong, [])
+        stretches = [(name, stretch) for name, seen in self.start.clusters.items() for stretch in seen["stretches"]]
+        self.assertEqual([one for one in stretches if one[1]["seconds"] > MOST_SECONDS_FAILING_UNDER_READY], [])
+        # A history in which nothing has happened is right, too.
+        for name, witnesses in self.observer.witnesses.items():
+            self.assertGreater(sum(not one.trouble for one in witnesses.attempts), len(witnesses.attempts) // 4, name)
+        self.assertLessEqual({*COUNTED_AS.values(), *TOKENS_COUNTED_AS.values()}, set(self.start.counts))
+        self.assertGreater(self.counts["faults"], self.start.minutes / 3)
+
+
+def play_part(run, part):
+    """Plays one start of it on new workers. Whether it has passed."""
+    commit = subprocess.run(["git", "describe", "--always", "--dirty", "--exclude=*"], cwd=ROOT, capture_output=True, text=True, check=False)
+    start = parts.Start(commit.stdout.strip() or "unknown", SEED + len(run.starts), results.now())
+    part.starts.append(start)
+    run.save(part)
+    directory = run.directory / f"part-{part.number}.{len(part.starts)}"
+    directory.mkdir(exist_ok=True)
+    print(f"  part {part.number}: {part.minutes_left:.1f} minutes with CHAOS_SEED={start.seed}", flush=True)
+    Chaos.long_run, Chaos.part, Chaos.directory = run, part, directory
+    with bring_up.damaging():
+        try:
+            main()
+        except SystemExit as end:
+            start.outcome = parts.FAILED if end.code else parts.PASSED
+    run.save(part)
+    for file in EVIDENCE.glob("chaos.*") if start.outcome == parts.FAILED else ():
+        shutil.copy(file, directory / "evidence.txt")
+    return start.outcome == parts.PASSED
+
+
+def play():
+    if not re.fullmatch(r"[\w-]*", RUN) or min(MINUTES, PART_MINUTES) <= 0 or not set(FAULTS) <= set(plan.ALL):
+        raise SystemExit(f"CHAOS_RUN has to be one word, minutes have to be above 0, and the faults are {','.join(plan.ALL)}")
+    if not volumes.can_make_disks():
+        print("SKIPPED: this machine lacks loop devices, mkfs.ext4 or fsfreeze")
+        return SKIPPED
+    if why := judge.build():
+        raise SystemExit(why)
+    prepare()
+    directory = ROOT / "build" / "chaos" / (RUN or "unnamed")
+    if not RUN:
+        shutil.rmtree(directory, ignore_errors=True)
+    run, passed = parts.Run(directory, MINUTES, PART_MINUTES), True
+    while part := run.next_part(installation.image()):
+        if not play_part(run, part):
+            passed = False
+            # Nobody watches a long run, so it goes on unless that would only repeat the failure.
+            if not RUN or run.minutes_left <= 0 or part.starts[-1].minutes < 1:
+                break
+    print(f"{run.report()}\nResults, logs and histories are in {directory.relative_to(ROOT)}.")
+    return 0 if passed and not run.has_wrong_history() else 1
 
 
 if __name__ == "__main__":
-    main()
+    raise SystemExit(play())
