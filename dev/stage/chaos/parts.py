@@ -86,7 +86,9 @@ class Run:
             for part in self.parts
             for start in part.starts
         ]
-        return "\n".join([*lines, *_totals("All parts", self.starts), *_totals("The last part", self.parts[-1].starts)])
+        if len(self.parts) > 1:
+            lines += _totals("All parts", self.starts)
+        return "\n".join(lines + _totals("The last part", self.parts[-1].starts))
 
 
 def _totals(title: str, starts: list[Start]) -> list[str]:

@@ -30,6 +30,8 @@ from dev.stage.chaos.availability import Span
 from dev.stage.chaos.machines import MachineFaults
 from dev.stage.chaos.observer import COUNTED_AS, TOKENS_COUNTED_AS, Observer
 from dev.stage.chaos.operations import Operations
+from dev.stage.clients import api
+from dev.stage.services import versitygw
 
 MINUTES = float(os.environ.get("CHAOS_MINUTES", "5"))
 PART_MINUTES = float(os.environ.get("CHAOS_PART_MINUTES", "60"))
@@ -172,7 +174,7 @@ def play_part(run, part):
         try:
             main()
         except SystemExit as end:
-            start.outcome = parts.FAILED if end.code else parts.PASSED
+            start.outcome = parts.FAILED if end.code or not start.minutes else parts.PASSED
     run.save(part)
     for file in EVIDENCE.glob("chaos.*") if start.outcome == parts.FAILED else ():
         shutil.copy(file, directory / "evidence.txt")
@@ -182,8 +184,8 @@ def play_part(run, part):
 def play():
     if not re.fullmatch(r"[\w-]*", RUN) or min(MINUTES, PART_MINUTES) <= 0 or not set(FAULTS) <= set(plan.ALL):
         raise SystemExit(f"CHAOS_RUN has to be one word, minutes have to be above 0, and the faults are {','.join(plan.ALL)}")
-    if not volumes.can_make_disks():
-        print("SKIPPED: this machine lacks loop devices, mkfs.ext4 or fsfreeze")
+    if lacking := versitygw.build() if volumes.can_make_disks() else "this machine lacks loop devices, mkfs.ext4 or fsfreeze":
+        print(f"SKIPPED: {lacking}")
         return SKIPPED
     if why := judge.build():
         raise SystemExit(why)
@@ -195,8 +197,8 @@ def play():
     while part := run.next_part(installation.image()):
         if not play_part(run, part):
             passed = False
-            # Nobody watches a long run, so it goes on unless that would only repeat the failure.
-            if not RUN or run.minutes_left <= 0 or part.starts[-1].minutes < 1:
+            # Nobody watches a long run, so it goes on unless that would only repeat the failure, or meet its clusters.
+            if not RUN or run.minutes_left <= 0 or part.starts[-1].minutes < 1 or api.items("OpenBaoCluster"):
                 break
     print(f"{run.report()}\nResults, logs and histories are in {directory.relative_to(ROOT)}.")
     return 0 if passed and not run.has_wrong_history() else 1
