@@ -435,6 +435,11 @@ void Invariants::taken_down(const std::string& pod,
     return std::ranges::none_of(members,
                                 [&](const auto& member) { return member.node_id == one.first; });
   });
+  std::erase_if(down, [&](const auto& one) {  // without a leader there is nobody to follow
+    const auto* other = world_.fleet.find(server_key(one.first));
+    return starting && other != nullptr && other->incarnation != one.second &&
+           other->participates();
+  });
   // Only a cluster that is meant to have one or two servers may stop while one of them restarts.
   // Until it is initialized, that is server 0 alone, which no client reaches.
   const auto wanted = kube::flag_at(object, {"status", "initialized"})
