@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <regex>
 #include <set>
 
 namespace baokeeper::fault {
@@ -55,6 +56,16 @@ kube::Object patch_that_removes_field(std::string_view message) {
   return patch;
 }
 
+/// An upgrade that has stopped can have the reason QuorumLost too, and only asks for a retry.
+bool advises_recovery(const Desk& desk, const std::string& reason, const std::string& message) {
+  const bool lacks_leader = (reason == "QuorumLost" || reason == "NoLeaderElected") &&
+                            (desk.is_true(condition::kStalled) ||
+                             message.find("(its volume is empty)") != std::string::npos);
+  return (lacks_leader || reason == "StandbyBlocked") &&
+         message.find("baokeeper recover") != std::string::npos &&
+         !desk.is_true(condition::kQuorumRecovery);
+}
+
 }  // namespace
 
 bool is_settled(const Desk& desk) {
@@ -97,7 +108,10 @@ bool Advice::follow_until(const std::function<bool()>& done) {
         }
         const auto now_at = desk_.world().server.store().revision();
         const bool stalled = desk_.is_true(condition::kStalled);
-        if (follow() || (std::exchange(revision, now_at) != now_at && !stalled)) {
+        const bool asks_to_wait =
+            desk_.condition(condition::kDegraded).message.find("minutes without another crash") !=
+            std::string::npos;
+        if (follow() || asks_to_wait || (std::exchange(revision, now_at) != now_at && !stalled)) {
           hope_at = clock.now();
         }
         return clock.now() - hope_at > (stalled ? kLongestStall : kLongestSilence);
@@ -134,7 +148,8 @@ bool Advice::give_new_volume() {
 }
 
 bool Advice::follow() {
-  if (desk_.world().nodes().volume_label == sim::Nodes::kHostLabel && give_new_volume()) {
+  if (!awaits_repairs && desk_.world().nodes().volume_label == sim::Nodes::kHostLabel &&
+      give_new_volume()) {
     return true;
   }
   for (const auto& restore : desk_.restores()) {
@@ -152,6 +167,7 @@ bool Advice::follow() {
       return true;
     }
   }
+  const std::string message = desk_.condition(condition::kDegraded).message;
   for (const auto type : {condition::kPaused,
                           condition::kRestoring,
                           condition::kQuorumRecovery,
@@ -159,13 +175,22 @@ bool Advice::follow() {
                           condition::kMovingIn,
                           condition::kUpgrading,
                           condition::kAvailable}) {
-    const std::string reason = desk_.condition(type).reason;
-    if (followed_[reason] < kMostRepeats && follow_reason(reason)) {
-      ++followed_[reason];
+    if (follow_problem(desk_.condition(type).reason, message)) {
       return true;
     }
   }
-  return false;
+  // The first problem may only wait for one of those that follow it.
+  static const std::regex also("Also (\\w+): ");
+  return std::any_of(
+      std::sregex_iterator(message.begin(), message.end(), also),
+      std::sregex_iterator(),
+      [this](const std::smatch& one) { return follow_problem(one[1], one.suffix()); });
+}
+
+bool Advice::follow_problem(const std::string& reason, const std::string& message) {
+  const bool is_followed = followed_[reason] < kMostRepeats && follow_reason(reason, message);
+  followed_[reason] += is_followed ? 1 : 0;
+  return is_followed;
 }
 
 void Advice::request(const char* what) {
@@ -186,9 +211,8 @@ void Advice::for_sealed_servers(const std::string& command) {
   }
 }
 
-bool Advice::follow_reason(const std::string& reason) {
+bool Advice::follow_reason(const std::string& reason, const std::string& message) {
   const auto cluster = desk_.cluster();
-  const std::string message = desk_.condition(condition::kDegraded).message;
   if (reason == "Paused") {
     desk_.edit({{"paused", false}});
   } else if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
@@ -197,13 +221,7 @@ bool Advice::follow_reason(const std::string& reason) {
     request("rollback");
   } else if (reason == "MoveTakenBack" && kube::at(cluster, {"spec", "moveFrom"}).is_object()) {
     request("retry");
-  } else if (reason == "QuorumLost" &&
-             (desk_.is_true(condition::kStalled) ||
-              message.find("(its volume is empty)") != std::string::npos) &&
-             !desk_.is_true(condition::kQuorumRecovery)) {
-    desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
-  } else if (reason == "StandbyBlocked" && message.find("baokeeper recover") != std::string::npos &&
-             !desk_.is_true(condition::kQuorumRecovery)) {
+  } else if (!awaits_repairs && advises_recovery(desk_, reason, message)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
   } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
     for (const auto& restore : desk_.restores()) {
@@ -310,6 +328,9 @@ bool Advice::follow_reason(const std::string& reason) {
 /// The story's last spec comes first. If that is the one with the mistake, its next edit does,
 /// or else the edit is taken back.
 bool Advice::correct_spec() {
+  if (trusts_spec) {
+    return false;
+  }
   const auto degraded = desk_.condition(condition::kDegraded);
   const bool spec_did_not_help =
       degraded.reason == "TLSSecretInvalid" && followed_[degraded.reason] == 1;
@@ -352,8 +373,12 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
   }
   const auto& upgrade = kube::object_at(status, {"upgrade"});
   const bool no_way_back = reason == "RevertRefused";
-  if (!no_way_back && reason != "DowngradeBlocked" && followed_[reason] == 0) {
+  if (!no_way_back && reason != "DowngradeBlocked" && (trusts_spec || followed_[reason] == 0)) {
     request("retry");
+    if (trusts_spec) {
+      desk_.perform(
+          "run 1m");  // status answers the request, and a kubelet may still hold a server back
+    }
     return true;
   }
   std::string_view version = text_at(status, {"currentVersion"});

@@ -24,13 +24,20 @@ class Advice {
          kube::Object earlier = {})
       : desk_(desk), latest_(std::move(latest)), later_(later), earlier_(std::move(earlier)) {}
 
+  /// The person knows that spec is right, so takes no edit back, and retries an upgrade instead.
+  bool trusts_spec = false;
+  /// The person knows that what is away will be back, so follows no advice for what is gone for
+  /// good.
+  bool awaits_repairs = false;
+
   /// Follows advice until `done`. False when that takes too long, or no advice is left to follow.
   bool follow_until(const std::function<bool()>& done);
 
  private:
   bool follow();
   bool give_new_volume();
-  bool follow_reason(const std::string& reason);
+  bool follow_problem(const std::string& reason, const std::string& message);
+  bool follow_reason(const std::string& reason, const std::string& message);
   bool correct_spec();
   bool follow_stopped_upgrade(const std::string& reason);
   void request(const char* what);

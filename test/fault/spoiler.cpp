@@ -158,6 +158,7 @@ std::optional<sim::Fault> Spoiler::fault_of(const scenario::OperatorLife& life,
 
 sim::BaoFault Spoiler::fault_of(const scenario::OperatorLife& life, const sim::BaoCall& call) {
   const auto what = [&call] { return call.path + " at " + call.server; };
+  called_at_ = call.mutating ? life.now() : called_at_;
   // Nothing can be on the volumes before the story's first one: there the operator starts over.
   if (call.mutating && call.path == "sys/init" && std::exchange(initialized_, true) &&
       !rehearsing_) {

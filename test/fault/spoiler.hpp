@@ -38,6 +38,8 @@ class Spoiler {
   const Spoil& spoil() const { return spoil_; }
   /// Of all lives of the operator, to the API server.
   std::size_t writes() const { return writes_; }
+  /// When an operator last changed something in OpenBao.
+  async::TimePoint called_at() const { return called_at_; }
   /// What was spoiled; "" when the point was never reached.
   const std::string& hit() const { return hit_; }
   async::TimePoint began_at() const { return began_at_; }
@@ -73,6 +75,7 @@ class Spoiler {
   bool stale_next_ = false;  // the next life sees old lists
   bool blind_ = false;
   bool elected_later_version_ = false;
+  async::TimePoint called_at_{};
   async::TimePoint began_at_{};
   async::TimePoint ends_at_ = async::TimePoint::max();
 };

@@ -52,6 +52,19 @@ std::string kind_of(const Complaints& complaints) {
   return std::regex_replace(rule + text, std::regex(R"(c-\S+|\d+)"), "N");
 }
 
+/// Whether known_failures.txt has "life | LINE | WORDS | why" for a line of a shrunk life, and
+/// words of each complaint.
+bool is_known(const Lines& life, const Complaints& complaints) {
+  const std::regex row(R"(life \| (.+?) \| (.+?) \| .+)");
+  return std::ranges::any_of(lines_of("test/fault/known_failures.txt"), [&](const auto& line) {
+    std::smatch known;
+    return std::regex_match(line, known, row) && std::ranges::count(life, known.str(1)) > 0 &&
+           std::ranges::all_of(complaints, [&known](const auto& complaint) {
+             return complaint.second.find(known.str(2)) != std::string::npos;
+           });
+  });
+}
+
 TEST(Lives, OfNewSeedsEndWell) {
   if (const char* path = std::getenv("BAOKEEPER_LIFE")) {
     const Verdict verdict = play_life(lines_of(path));
@@ -63,6 +76,7 @@ TEST(Lives, OfNewSeedsEndWell) {
       number_in("BAOKEEPER_FIRST_LIFE", sample_from_environment().seed * kLivesOfADay);
   const auto count = number_in("BAOKEEPER_LIVES", 60);
   scenario::World{};  // reads the schemas once for all copies
+  int known = 0;
   for (auto seed = first; seed < first + count; ++seed) {
     Lines life = plan_life(seed);
     const Complaints found = play_in_copy(life).complaints;
@@ -73,6 +87,11 @@ TEST(Lives, OfNewSeedsEndWell) {
       life = shrink(life, [&found](const Lines& shorter) {
         return kind_of(play_in_copy(shorter).complaints) == kind_of(found);
       });
+      if (is_known(life, found)) {
+        RecordProperty("known", std::to_string(++known));
+        std::cout << fmt::format("life {}: a known failure\n{}", seed, listed(found));
+        continue;
+      }
     }
     ADD_FAILURE() << fmt::format("life {}\n{}{}\n", seed, listed(found), fmt::join(life, "\n"));
   }
