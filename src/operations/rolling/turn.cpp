@@ -13,6 +13,9 @@
 namespace baokeeper::operations::upgrade {
 namespace {
 
+/// For so long a restart may rely on the commit that was made for it.
+constexpr std::chrono::seconds kProofLasts{10};
+
 /// Whether `next` may stay unwritten, because all that it adds is a wait that has only begun.
 bool is_passing(const Step& step,
                 const Record& record,
@@ -40,14 +43,14 @@ bool is_in_vain(const Step& step, const Outcome& outcome, const Record& record, 
   return next == record;
 }
 
-/// Waits and the refresh of the cache come between an action and its timeout, so they keep the
-/// error.
+/// Waits, test commits and the refresh of the cache come between an action and its timeout, so they
+/// keep the error.
 void remember_failed_action(const Step& step,
                             const Outcome& outcome,
                             bool in_vain,
                             Memory& memory) {
-  if (step.kind == Step::Kind::Wait ||
-      (step.kind == Step::Kind::Act && step.act == Act::LookAgain)) {
+  const bool only_looks = step.act == Act::LookAgain || (step.act == Act::MakeCommit && !in_vain);
+  if (step.kind == Step::Kind::Wait || (step.kind == Step::Kind::Act && only_looks)) {
     return;
   }
   memory.failed_action =
@@ -113,6 +116,7 @@ class UpgradeTurn final : public TurnOfUpgrade<Memory, Answers, Observation, Ste
  private:
   bool has_nothing_to_do() override;
   async::Task<Answers> ask_servers() override;
+  void reconsider() override;
   void read_record() override;
   SnapshotGate gate() const override { return gate_of(*record_.upgrade); }
 
@@ -144,6 +148,24 @@ async::Task<Answers> UpgradeTurn::ask_servers() {
   servers_ = endpoints_of(services_.store, *cluster_, memory_);
   return ask(
       services_, cluster_, record_, servers_, revisions_of(services_.store, *cluster_), memory_);
+}
+
+/// A server that followed at the last commit may have been cut off since, and nothing but another
+/// commit shows that. So the gate judges once more, by a commit that is made for this step.
+void UpgradeTurn::reconsider() {
+  const auto pod = seen_.pods.find(step_.ordinal);
+  const bool is_vote_at_stake = step_.permit &&
+                                step_.permit->change() == servers::Change::Restart &&
+                                step_.permit->ground() == servers::Ground::Safe &&
+                                pod != seen_.pods.end() && pod->second.running && leader_of(seen_);
+  if (!is_vote_at_stake || (memory_.measured_for == action_key(step_) &&
+                            seen_.now - memory_.measured_at < kProofLasts)) {
+    return;
+  }
+  memory_.measured_for = action_key(step_);
+  memory_.measured_at = seen_.now;
+  memory_.commits.clear();
+  step_ = act(Act::MakeCommit);
 }
 
 bool UpgradeTurn::conclude(const Outcome& outcome) {
@@ -194,8 +216,9 @@ Rest UpgradeTurn::rest() {
     memory_.waits = 0;
     return {};
   }
+  const bool measures = seen_.now - memory_.measured_at < kProofLasts;
   const async::Duration question =
-      is_under_way(next_) ? next_question(memory_.waits++) : async::Duration(kRarely);
+      is_under_way(next_) || measures ? next_question(memory_.waits++) : async::Duration(kRarely);
   return {std::min(question, time_until(step_.until, services_.clock.wall_now()))};
 }
 

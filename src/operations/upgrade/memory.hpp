@@ -38,6 +38,9 @@ struct Memory : ClusterMemory {
   std::optional<Draft> draft;
   /// For the message of a timeout. A restarted operator repeats the action before it declares one.
   std::optional<FailedAction> failed_action;
+  /// The restart for which the servers were last measured, and when that began.
+  std::string measured_for;
+  WallTime measured_at{};
   std::string waits_for;  // the message of the wait that is on, and since when
   WallTime waits_since{};
   bool measured = false;     // gauges of the cluster were set

@@ -82,6 +82,7 @@ class TurnOfUpgrade : public ClusterTurn {
       seen_.snapshot = std::move(snapshot).value();
     }
     step_ = decide(record_, seen_);
+    reconsider();
     co_return Done{};
   }
 
@@ -89,6 +90,8 @@ class TurnOfUpgrade : public ClusterTurn {
   /// Judged by the cluster and its objects alone, before anybody is asked.
   virtual bool has_nothing_to_do() = 0;
   virtual async::Task<Answers> ask_servers() = 0;
+  /// May put another step before step_, for a reason that only memory has.
+  virtual void reconsider() {}
   /// Sets record_ from cluster_.
   virtual void read_record() { record_ = record_of(*cluster_); }
   /// REQUIRES: record_ has an upgrade of this kind.
