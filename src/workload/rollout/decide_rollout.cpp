@@ -60,13 +60,13 @@ bool fails_with_leader(const Observation& seen, const PodView& pod) {
 }
 
 /// It is not Ready, and the quorum cannot do without it. Or it is one of several that have just
-/// started: they follow a leader some seconds before they are Ready, and go one at a time then.
+/// started: they elect a leader some seconds before they are Ready, and go one at a time then.
 bool is_needed(const Observation& seen, const PodView& pod) {
   const auto is_unready = [](const auto& entry) { return !entry.second.ready; };
   const auto server = seen.servers.find(pod.ordinal);
   if (seen.pods.size() > 2 && std::ranges::count_if(seen.pods, is_unready) > 1 &&
-      seen.now - pod.created_at < kTimeToBecomeReady && leader_serves(seen) &&
-      server != seen.servers.end() && server->second.answered &&
+      seen.now - std::max(pod.created_at, pod.ended_at) < kTimeToBecomeReady &&
+      server != seen.servers.end() && server->second.answered && !server->second.sealed &&
       !servers::cannot_lead(seen, pod.ordinal)) {
     return true;
   }

@@ -68,6 +68,18 @@ bool waits_for_shrink(Pass& pass, const Observation& seen) {
   return !pass.timed_out(kShrinkFirst, progress, kLongestStep) && shrinks;
 }
 
+/// A StatefulSet controller that is away restarts what the partition lets through when it is back,
+/// whatever has failed since the gate was asked.
+bool has_permit_expired(Pass& pass, const Observation& seen) {
+  constexpr std::chrono::seconds kPermitLasts{10};
+  const auto& set = seen.stateful_set;
+  const auto next = set ? seen.pods.find(set->partition) : seen.pods.end();
+  const bool is_open = next != seen.pods.end() && !set->status_is_current && !set->on_delete &&
+                       next->second.ready && !next->second.deleting &&
+                       next->second.revision != set->update_revision;
+  return pass.timed_out("RestartPermitted", is_open ? next->second.uid : "", kPermitLasts);
+}
+
 /// The pod that `decision` would restart, or null.
 const PodView* next_to_restart(const Observation& seen, const RolloutDecision& decision) {
   const bool deletes = decision.kind == RolloutDecisionKind::Delete;
@@ -137,6 +149,10 @@ async::Task<Next> step_rollout(Pass& pass) {
     co_await confirm_following(pass);
   }
   const Observation& seen = pass.observe();
+  if (pass.workload.initialized && has_permit_expired(pass, seen)) {
+    pass.rollout.partition = partition_of_pods(seen);
+    co_return Next::Again;
+  }
   RolloutDecision decision = decide_rollout(seen);
   if (waits_for_shrink(pass, seen) && (decision.kind == RolloutDecisionKind::Lower ||
                                        decision.kind == RolloutDecisionKind::HandOver)) {
