@@ -70,7 +70,7 @@ std::string lost_node_message(const PodView& pod, WallTime since);
 std::string unschedulable_message(const PodView& pod,
                                   const ClaimView& claim,
                                   const api::Cluster& cluster,
-                                  int servers);
+                                  const ServerSet& set);
 
 /// The way out of a blue-green run that waits for a server in vain, as a sentence to append.
 /// A rollback needs a leader, so it is "" without one.

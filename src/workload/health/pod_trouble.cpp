@@ -179,7 +179,7 @@ std::string lost_node_message(const PodView& pod, WallTime since) {
 std::string unschedulable_message(const PodView& pod,
                                   const ClaimView& claim,
                                   const api::Cluster& cluster,
-                                  int servers) {
+                                  const ServerSet& set) {
   std::string message = pod_trouble_message(pod, "Unschedulable");
   if (pod.waiting_message.find("affinity") == std::string::npos) {
     return message;
@@ -191,9 +191,15 @@ std::string unschedulable_message(const PodView& pod,
     }
   }
   std::string command = api::replace_command(pod.ns, cluster.key.name, pod.name);
-  // A replacement waits for every other operation, and most of these wait for this server.
+  // A replacement waits for every other server and every other operation, and most operations wait
+  // for this server.
+  const auto has_no_node = [&pod](const auto& other) {
+    return other.first != pod.ordinal && other.second.waiting_reason == "Unschedulable";
+  };
+  const int servers = set.stateful_set ? set.stateful_set->replicas : 0;
   if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
-      blocker && blocker->state != api::State::BackingUp) {
+      (blocker && blocker->state != api::State::BackingUp) ||
+      std::ranges::any_of(set.pods, has_no_node)) {
     const auto audit = api::audit_storage(cluster);
     command = fmt::format("kubectl -n {} delete pvc/{}{} pod/{}",
                           pod.ns,

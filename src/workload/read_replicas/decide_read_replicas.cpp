@@ -5,6 +5,7 @@
 #include "../storage/decide_storage.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
@@ -194,6 +195,15 @@ std::string why_it_does_not_run(const ReadReplicas& seen,
       pod, claim == seen.claims.end() ? nullptr : &claim->second, "spec.readReplicas.storage");
   if (!volume.empty()) {
     return volume;
+  }
+  if (reason == "Unschedulable" && pod.waiting_message.find("affinity") != std::string::npos) {
+    return fmt::format(
+        "{0} If its volume's node or zone is gone for good, give it an empty volume: kubectl -n "
+        "{1} "
+        "delete pvc/data-{2} pod/{2}",
+        as_sentence(pod_trouble_message(pod, reason)),
+        pod.ns,
+        pod.name);
   }
   // A registry has other words at every try.
   return reason == "ImagePullBackOff" ? pod_trouble_start(pod, reason)

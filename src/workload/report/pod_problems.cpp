@@ -37,8 +37,7 @@ std::string trouble_message(const Pass& pass,
   const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
                       api::has_no_votes(pass.cluster);
   if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound && is_led) {
-    return unschedulable_message(
-        pod, claim->second, pass.cluster, set.stateful_set ? set.stateful_set->replicas : 0);
+    return unschedulable_message(pod, claim->second, pass.cluster, set);
   }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
   return reason == "ImagePullBackOff" && before != nullptr ? before->message
