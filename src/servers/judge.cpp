@@ -270,8 +270,8 @@ std::string words_of(const PodView& pod) {
   if (pod.waiting_reason.empty() && pod.last_words.empty()) {
     return ".";
   }
-  std::string words =
-      ": " + (pod.waiting_reason.empty() ? "it ended" : std::string(pod.waiting_reason));
+  const char* ended = pod.running ? "it runs again after it had ended" : "it ended";
+  std::string words = ": " + (pod.waiting_reason.empty() ? ended : std::string(pod.waiting_reason));
   if (!pod.waiting_message.empty()) {
     words += fmt::format(" ({})", pod.waiting_message);
   }

@@ -110,10 +110,14 @@ api::Problem work_of(const Facts& facts) {
 /// It says so where the votes could not be checked.
 std::string ready_message(const Facts& facts, const std::vector<Condition>& list) {
   const Condition* before = api::find(list, condition::kReady);
-  if (facts.votes.inherited && before != nullptr && before->status == ConditionStatus::True) {
+  constexpr std::string_view kSilent =
+      "The operator cannot see who votes, because the leader does not answer.";
+  if (facts.silent_leader.empty() && facts.votes.inherited && before != nullptr &&
+      before->status == ConditionStatus::True && !before->message.ends_with(kSilent)) {
     return before->message;
   }
-  const std::string& doubt = facts.votes.unreadable;
+  const std::string doubt(facts.silent_leader.empty() ? std::string_view(facts.votes.unreadable)
+                                                      : kSilent);
   return "The cluster is as its spec says, and every server is ready." +
          (doubt.empty() ? doubt : " " + doubt);
 }
