@@ -53,8 +53,12 @@ pods:
 network:
   title: Services and network policies
   page: operations/network.md
-  level: stable
+  level: beta
   tests: [e2e/lifecycle/services_test.py, e2e/security/access_test.py]
+  serious: true
+  found: >-
+    Behind a Service that leads to all servers, an OpenBao standby can acknowledge the revocation of a new token and lose it.
+    A server that is cut off only from TCP port 8201 stays in that Service.
   never: A load balancer; Cilium and Calico
 audit:
   title: Audit logs
@@ -67,7 +71,9 @@ rolling-upgrade:
   level: stable
   needsWorkers: true
   tests: [e2e/upgrade/upgrade_test.py, e2e/upgrade/upgrade_disturbed_test.py, e2e/nodes/node_in_upgrades_test.py]
-  found: An upgrade waits for a dead node.
+  found: >-
+    An upgrade waits for a dead node. Where it replaces pods, a StatefulSet controller that was away restarts the next server
+    when it is back, without a new check of the quorum.
   never: An upgrade from OpenBao 2.4 or 2.5
 backup:
   title: Backups to a store that speaks S3

@@ -127,8 +127,10 @@ class Traffic:
             raise Failed(str(status))
 
     def _create_or_revoke(self, session: Session) -> None:
-        if len(self._to_revoke) > TOKENS_AWAITING_REVOCATION:
-            self._revoke(session, *self._to_revoke.popleft())
+        # A standby that does not know a token yet acknowledges its revocation, and does not pass it on.
+        if len(self._to_revoke) > TOKENS_AWAITING_REVOCATION and session.must("GET", "sys/leader").get("is_self"):
+            with contextlib.suppress(IndexError):  # another client has taken the last one
+                self._revoke(session, *self._to_revoke.popleft())
             return
         turn = next(self._numbers["token"])
         key = f"token/{turn}"

@@ -6940,7 +6940,7 @@ spec:
               service:
                 description: >-
                   Service <cluster>-public for clients; without this field, it exists only if ingress, gateway or
-                  tls.publicSecretName needs it. Maturity: stable.
+                  tls.publicSecretName needs it. Maturity: beta.
                 type: object
                 properties:
                   type:
@@ -7153,7 +7153,7 @@ spec:
                         type: string
                         maxLength: 253
               network:
-                description: 'Which connections the cluster''s NetworkPolicies allow. Maturity: stable.'
+                description: 'Which connections the cluster''s NetworkPolicies allow. Maturity: beta.'
                 type: object
                 properties:
                   policy:
