@@ -192,6 +192,8 @@ TEST(Rollout, AServerThatIsDownAnywayGetsTheTemplateThatMayCureIt) {
   Observation seen = held();
   seen.pods.at(1).ready = seen.pods.at(2).ready = false;  // both wait for a node, say
   seen.servers.at(0).active = false;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait) << "they have only just started";
+  seen.now += kTimeToBecomeReady;
   auto decision = decide_rollout(seen);
   EXPECT_EQ(decision.kind, RolloutDecisionKind::Lower);
   EXPECT_EQ(decision.partition, 2);
