@@ -264,7 +264,7 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
 std::string with_numbers(const std::string& text) {
   static const std::regex by_chance(
       "[-0-9T]{19}Z-[0-9a-f]{8}\\.snap|"  // a backup by hand is named after its moment
-      "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{8}|20[0-9]{12})\\b");
+      "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{12}|[0-9a-f]{8}|20[0-9]{12})\\b");
   std::map<std::string, std::size_t> known;
   std::set<std::string> lines;  // sorted, because names hold such hashes
   std::istringstream given(text);
