@@ -5,6 +5,7 @@
 #include "../objects/live_set.hpp"
 #include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
+#include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 
 #include "baokeeper/api/operation.hpp"
@@ -104,10 +105,23 @@ bool is_noticed(Pass& pass, const std::vector<PodView>& pods, WallTime now) {
   return noticed;
 }
 
+/// The quorum of five could spare two servers, but they restart one at a time.
+bool awaits_restarted_voter(const Observation& seen, const PodView& stale) {
+  const auto is_on_its_way = [&](const auto& entry) {
+    const auto& [ordinal, pod] = entry;
+    const auto server = seen.servers.find(ordinal);
+    const bool follows = server != seen.servers.end() && server->second.following;
+    const bool is_new = seen.now - std::max(pod.created_at, pod.ended_at) < kTimeToBecomeReady;
+    return pod.name != stale.name && !pod.lost_since && (pod.deleting || (is_new && !follows));
+  };
+  return !api::has_no_votes(seen.cluster) && servers::ordinal_of(stale.name, seen.name) &&
+         seen.pods.size() > 3 && std::ranges::any_of(seen.pods, is_on_its_way);
+}
+
 /// True: it was permitted.
 async::Task<bool> restart_stale(Pass& pass, PodView pod) {
   const GateAnswer gate = co_await ask_gate(pass, servers::Change::Restart, pod);
-  if (!gate.permit) {
+  if (!gate.permit || awaits_restarted_voter(pass.observe(), pod)) {
     co_return false;
   }
   std::string why = fmt::format(
