@@ -58,8 +58,10 @@ kube::Object patch_that_removes_field(std::string_view message) {
 
 /// An upgrade that has stopped can have the reason QuorumLost too, and only asks for a retry.
 bool advises_recovery(const Desk& desk, const std::string& reason, const std::string& message) {
+  const bool node_is_gone = desk.world().nodes().volume_label == sim::Nodes::kHostLabel &&
+                            message.find("node affinity") != std::string::npos;
   const bool lacks_leader = (reason == "QuorumLost" || reason == "NoLeaderElected") &&
-                            (desk.is_true(condition::kStalled) ||
+                            (desk.is_true(condition::kStalled) || node_is_gone ||
                              message.find("(its volume is empty)") != std::string::npos);
   return (lacks_leader || reason == "StandbyBlocked") &&
          message.find("baokeeper recover") != std::string::npos &&

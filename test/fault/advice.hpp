@@ -1,5 +1,5 @@
-// A person who does what status says, and nothing else. The reason of a condition chooses the
-// action, never its message. Lifetime: the desk outlives it. Reactor thread only.
+// A person who does what status says, and nothing else. The reason of a problem chooses the
+// action, and its message the details. Lifetime: the desk outlives it. Reactor thread only.
 #pragma once
 
 #include "fault/desk.hpp"

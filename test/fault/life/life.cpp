@@ -81,7 +81,8 @@ class Life {
     if (spoiler_.act(stage_.world())) {
       stage_.perform("restart-operator");
     }
-    if (std::exchange(seen_writes_, spoiler_.writes()) != seen_writes_) {
+    if (seen_writes_ != spoiler_.writes()) {
+      seen_writes_ = spoiler_.writes();
       client_.write();
     }
   }

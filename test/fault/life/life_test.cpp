@@ -52,13 +52,14 @@ std::string kind_of(const Complaints& complaints) {
   return std::regex_replace(rule + text, std::regex(R"(c-\S+|\d+)"), "N");
 }
 
-/// Whether known_failures.txt has "life | LINE | WORDS | why" for a line of a shrunk life, and
-/// words of each complaint.
+/// Whether known_failures.txt has "life | LINE | WORDS | why" for the start of a line of a shrunk
+/// life, and words of each complaint.
 bool is_known(const Lines& life, const Complaints& complaints) {
   const std::regex row(R"(life \| (.+?) \| (.+?) \| .+)");
   return std::ranges::any_of(lines_of("test/fault/known_failures.txt"), [&](const auto& line) {
     std::smatch known;
-    return std::regex_match(line, known, row) && std::ranges::count(life, known.str(1)) > 0 &&
+    const auto is_named = [&known](const auto& one) { return one.starts_with(known.str(1)); };
+    return std::regex_match(line, known, row) && std::ranges::any_of(life, is_named) &&
            std::ranges::all_of(complaints, [&known](const auto& complaint) {
              return complaint.second.find(known.str(2)) != std::string::npos;
            });

@@ -227,7 +227,9 @@ class Planner {
                                 "StatefulSet c Orphan"});
     const auto of_operator = std::ranges::count_if(
         kinds(), [](const KindOfSpoil& one) { return one.place < Place::Person; });
-    const Spoil spoil{kinds()[below(of_operator)].kind, 1 + below(10)};
+    Spoil spoil{kinds()[below(of_operator)].kind, 1 + below(10)};
+    // The write may be the one that orders a restart, so elections come by `lead` alone.
+    spoil.kind = spoil.kind == Spoil::Kind::Election ? Spoil::Kind::Crash : spoil.kind;
     lines_.push_back(fmt::format(fmt::runtime(kind),
                                  fmt::arg("server", victim),
                                  fmt::arg("node", node),
