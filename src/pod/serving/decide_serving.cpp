@@ -6,6 +6,8 @@ namespace baokeeper::pod {
 namespace {
 
 constexpr std::chrono::seconds kTimeToKillInDoubt{60};
+/// A leader tries a server that was away again after 10.24 s at the latest.
+constexpr std::chrono::seconds kTimeToFollow{11};
 
 /// `kTimeToFail` and `kTimeToConfirm` after `lasted` began.
 std::optional<Fault> after_short_wait(Elapsed lasted, std::string cause, bool hangs) {
@@ -90,10 +92,22 @@ std::optional<Fault> broken_place(const ServingState& state) {
   return std::nullopt;
 }
 
+/// It answers reads with old data. A disk that is slow explains that, and has more time.
+std::optional<Fault> no_entries(const ServingState& state) {
+  const auto is_slow = [](const PlaceState& place) { return place.waiting >= kTimeToConfirm; };
+  if (state.behind < kTimeToFollow || std::ranges::any_of(state.places, is_slow)) {
+    return std::nullopt;
+  }
+  return Fault{.cause =
+                   "it applies no writes of the leader. Unless it is receiving a snapshot, "
+                   "check TCP port 8201 between the pods",
+               .needs_kill = false};
+}
+
 }  // namespace
 
 std::optional<Fault> find_fault(const ServingState& state) {
-  for (const auto check : {broken_place, audit_error, hung_request, full_volume}) {
+  for (const auto check : {broken_place, audit_error, hung_request, full_volume, no_entries}) {
     if (auto fault = check(state)) {
       fault->answers_reads =
           state.request_failing == Elapsed{} && state.request_waiting < kTimeToConfirm;

@@ -44,6 +44,7 @@ struct ServingState {
   bool answers = true;   // sys/leader does, which it does not while a restore locks the server
   bool applies = false;  // its Raft index has moved lately
   bool ending = false;   // it was sent SIGTERM or SIGKILL, and may have closed its port
+  Elapsed behind{};      // since it has lacked entries of the leader, and has applied none
 };
 
 struct Fault {

@@ -101,11 +101,12 @@ void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
 
 Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
   const Greeting greeting = greet(contact.socket, contact.member.name);
-  if (greeting == Greeting::Refused) {
+  if (greeting.kind == Greeting::Refused) {
     contact.refused_at = now;
-  } else if (greeting != Greeting::None) {
+  } else if (greeting.kind != Greeting::None) {
     contact.heard_at = contact.reached_at = now;
-    contact.passes = greeting == Greeting::Passes;
+    contact.passes = greeting.kind == Greeting::Passes;
+    contact.index = greeting.index;
   }
   if (contact.knock.collect(now) == kPassed) {
     contact.reached_at = now;
@@ -178,6 +179,23 @@ std::string Neighbours::way_to(const Member& member) const {
   const auto contact = contacts_.find(member.name);
   return contact == contacts_.end() || contact->second.address.empty() ? member.host
                                                                        : contact->second.address;
+}
+
+std::vector<std::string> Neighbours::addresses() const {
+  std::vector<std::string> known;
+  known.reserve(contacts_.size());
+  for (const auto& [name, contact] : contacts_) {
+    known.push_back(contact.address);
+  }
+  return known;
+}
+
+std::uint64_t Neighbours::leader_index(Elapsed now) const {
+  std::uint64_t index = 0;
+  for (const auto& [name, contact] : contacts_) {
+    index = std::max(index, now - contact.heard_at < kTimeToLose ? contact.index : 0);
+  }
+  return index;
 }
 
 bool Neighbours::expects_election() const {

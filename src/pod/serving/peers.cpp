@@ -4,7 +4,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <array>
+#include <cstdlib>
 #include <memory>
 #include <netdb.h>
 #include <netinet/in.h>
@@ -30,6 +32,15 @@ struct PeerSocket {
   std::string address;
 };
 
+/// A socket for both families shows an IPv4 sender with a prefix, which is left out.
+std::string text_of_address(const sockaddr* address, socklen_t length) {
+  constexpr std::string_view kMapped = "::ffff:";
+  std::array<char, NI_MAXHOST> buffer{};
+  ::getnameinfo(address, length, buffer.data(), buffer.size(), nullptr, 0, NI_NUMERICHOST);
+  const std::string_view text(buffer.data());
+  return std::string(text.substr(text.starts_with(kMapped) ? kMapped.size() : 0));
+}
+
 PeerSocket connect_to_peer(const std::string& host, int flags) {
   addrinfo wanted{};
   wanted.ai_socktype = SOCK_DGRAM;
@@ -39,19 +50,11 @@ PeerSocket connect_to_peer(const std::string& host, int flags) {
     return {};
   }
   const std::unique_ptr<addrinfo, decltype(&::freeaddrinfo)> owner(found, ::freeaddrinfo);
-  std::array<char, NI_MAXHOST> address{};
-  ::getnameinfo(found->ai_addr,
-                found->ai_addrlen,
-                address.data(),
-                address.size(),
-                nullptr,
-                0,
-                NI_NUMERICHOST);
   Descriptor socket(::socket(found->ai_family, kDatagram, 0));
   if (::connect(socket.get(), found->ai_addr, found->ai_addrlen) != 0) {
     return {};
   }
-  return {std::move(socket), address.data()};
+  return {std::move(socket), text_of_address(found->ai_addr, found->ai_addrlen)};
 }
 
 PeerSocket send_to_peer(const std::string& host, std::string_view text, int flags) {
@@ -115,7 +118,10 @@ PeerPort::News PeerPort::receive(std::string_view name, const PeerAnswer& own) c
                                              own.since_kill.value_or(Elapsed{-1}).count());
       ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
     } else if (text.starts_with(kGreeting) && text.substr(kGreeting.size()) == name) {
-      ::sendto(socket_.get(), own.passes ? "1" : "0", 1, 0, from, length);
+      const bool is_member = std::ranges::count(own.members, text_of_address(from, length)) > 0;
+      // Earlier releases send and read only the first byte.
+      const std::string answer = fmt::format("{:d}{}", own.passes, is_member ? own.index : 0);
+      ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
     }
   }
   return news;
@@ -128,14 +134,15 @@ Descriptor socket_to_peer(const std::string& address) {
 }
 
 Greeting greet(const Descriptor& socket, std::string_view name) {
-  Greeting last = Greeting::None;
+  Greeting last;
   for (int count = 0; count < kMostAtOnce; ++count) {
-    char answer = 0;
-    if (::recv(socket.get(), &answer, 1, 0) < 0) {
-      last = errno == ECONNREFUSED ? Greeting::Refused : last;
+    std::array<char, 32> answer{};
+    if (::recv(socket.get(), answer.data(), answer.size() - 1, 0) < 0) {
+      last = errno == ECONNREFUSED ? Greeting{Greeting::Refused} : last;
       break;
     }
-    last = answer == '1' ? Greeting::Passes : Greeting::Fails;
+    last = {answer[0] == '1' ? Greeting::Passes : Greeting::Fails,
+            std::strtoull(&answer[1], nullptr, 10)};
   }
   const std::string text = fmt::format("{}{}", kGreeting, name);
   ::send(socket.get(), text.data(), text.size(), 0);

@@ -1,13 +1,15 @@
 // How the watchdogs of a cluster ask each other, in datagrams on UDP port 8201. OpenBao's API does
 // not tell whether a server's disk works, and Kubernetes may be away. The datagrams are not
 // authenticated: a forged one can keep a dead server in the Services, prevent a kill, or cost a
-// server that has a fault anyway its clients or its lead. Lifetime: a member of the watchdog.
+// server that has a fault anyway its clients or its lead. One with a server's own address as its
+// sender can take an idle standby out of the Services. Lifetime: a member of the watchdog.
 #pragma once
 
 #include "../descriptor.hpp"
 #include "decide_serving.hpp"
 #include "server_files.hpp"
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
@@ -18,7 +20,10 @@ struct PeerAnswer {
   bool can_lead = false;
   bool seal_fails = false;
   std::optional<Elapsed> since_kill{};
-  bool passes = false;  // could take the clients of another server
+  bool passes = false;      // could take the clients of another server
+  std::uint64_t index = 0;  // that a leader has applied; 0 of any other server
+  /// The addresses that get the index. A server that was removed from Raft is behind on purpose.
+  std::vector<std::string> members{};
 };
 
 class PeerPort {
@@ -42,7 +47,10 @@ class PeerPort {
 std::string address_of_peer(const std::string& host);
 Descriptor socket_to_peer(const std::string& address);
 
-enum class Greeting { None, Refused, Fails, Passes };
+struct Greeting {
+  enum Kind : std::uint8_t { None, Refused, Fails, Passes } kind = None;
+  std::uint64_t index = 0;  // as in PeerAnswer
+};
 /// Greets that pod, and gives the answer to the greetings before. It never blocks, and causes no
 /// check at the other end.
 Greeting greet(const Descriptor& socket, std::string_view name);

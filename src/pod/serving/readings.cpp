@@ -86,19 +86,21 @@ void Readings::collect_members(Elapsed now) {
   }
 }
 
-void Readings::collect(Elapsed now) {
+void Readings::collect(Elapsed now, std::uint64_t leader_index) {
   for (Place& place : places_) {
     collect_place(place, now);
   }
   if (const auto role = role_check_.collect(now)) {
     answers_ = !role->empty();
+    knows_index_ = role->find(' ') != std::string::npos;
     if (answers_ && *role != "throttled") {
       unsealed_ = *role != "sealed";
       leads_ = role->starts_with("leader");
-      const std::string index = role->substr(role->find(' ') + 1);
+      const std::uint64_t index = knows_index_ ? std::stoull(role->substr(role->find(' '))) : 0;
       applied_at_ = std::exchange(index_, index) == index ? applied_at_ : now;
     }
   }
+  followed_at_ = knows_index_ && index_ < leader_index ? std::max(followed_at_, applied_at_) : now;
   // A request that hung and then fails continues the same fault, without a healthy moment between.
   const bool hung = answers_ && serving_state(now).request_waiting >= kTimeToFailInDoubt;
   if (const auto result = request_check_.collect(now)) {
@@ -120,6 +122,7 @@ void Readings::collect(Elapsed now) {
 
 bool Readings::is_suspect(Elapsed now) const {
   return request_failing_since_ != Elapsed{} || request_check_.waiting(now) >= kSuspect ||
+         now - followed_at_ >= kAtRest + kSuspect ||
          std::ranges::any_of(places_, [now](const Place& place) {
            return place.check.waiting(now) >= kSuspect || place.failing_since != Elapsed{};
          });
@@ -175,6 +178,7 @@ ServingState Readings::serving_state(Elapsed now) const {
   state.request_failing = unsealed_ ? since(request_failing_since_, now) : Elapsed{};
   state.answers = answers_;
   state.applies = is_within(applied_at_, now, kTimeToFail);
+  state.behind = now - followed_at_;
   return state;
 }
 

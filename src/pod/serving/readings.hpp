@@ -16,7 +16,8 @@ class Readings {
   /// `name`: of the pod.
   Readings(WatchedConfig config, const std::string& data_directory, const std::string& name);
 
-  void collect(Elapsed now);
+  /// `leader_index`: what another server that leads has applied, or 0.
+  void collect(Elapsed now, std::uint64_t leader_index);
   /// `asked`: a leader with a fault wants fresh results. `ending`: the server was told to end.
   /// `election`: one is likely.
   void start_checks(Elapsed now, bool asked, bool ending, bool election);
@@ -28,6 +29,7 @@ class Readings {
   bool passes_promptly(Elapsed now) const;
   /// As the server said when it answered last.
   bool leads() const { return leads_; }
+  std::uint64_t index() const { return index_; }
   const std::vector<Member>& members() const { return members_; }
   /// "" unless the seal has failed twice in a row: a KMS that fails one call is not away.
   std::string seal_error() const { return seal_failures_ >= 2 ? seal_error_ : ""; }
@@ -54,8 +56,10 @@ class Readings {
   std::vector<Place> places_;  // the data volume is the first
   Check role_check_, request_check_, second_request_, seal_check_, member_check_;
   bool answers_ = false, unsealed_ = false, leads_ = false;
-  std::string index_;
+  std::uint64_t index_ = 0;
+  bool knows_index_ = false;  // from the last answer
   Elapsed applied_at_{};
+  Elapsed followed_at_{};  // when the index last moved, or was not known to be behind
   bool request_passed_ = false;
   Elapsed second_answered_at_{};
   Elapsed request_failing_since_{};

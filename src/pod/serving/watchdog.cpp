@@ -90,8 +90,13 @@ class Watchdog {
 void Watchdog::answer_peers(Elapsed now) {
   const bool can_lead = readings_.passes_promptly(now) && !ending_ && notes_.setup_error().empty();
   const bool passes = readings_.passes(now) && !ending_ && !notes_.is_stale();
-  const PeerPort::News news = port_.receive(
-      name_, {can_lead, !notes_.seal_error().empty(), notes_.since_leader_killed(), passes});
+  const PeerPort::News news = port_.receive(name_,
+                                            {.can_lead = can_lead,
+                                             .seal_fails = !notes_.seal_error().empty(),
+                                             .since_kill = notes_.since_leader_killed(),
+                                             .passes = passes,
+                                             .index = readings_.leads() ? readings_.index() : 0,
+                                             .members = neighbours_.addresses()});
   asked_at_ = news.asked ? now : asked_at_;
   if (news.leader_killed) {
     notes_.note_other_leader_killed();
@@ -160,7 +165,7 @@ void Watchdog::note(const Findings& found, Elapsed now) {
 
 void Watchdog::tick(Elapsed now) {
   ending_ = got_sigterm() || ending_;
-  readings_.collect(now);
+  readings_.collect(now, neighbours_.leader_index(now));
   peer_answers_ = peer_check_.collect(now).value_or(peer_answers_);
   ServingState state = readings_.serving_state(now);
   state.ending = ending_;

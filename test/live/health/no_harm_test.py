@@ -149,6 +149,18 @@ class NoHarm(LiveStory):
             self.wait_message(f"UDP port 8201 from {self.followers[0]}")
         until("the report to end", lambda: self.vault.condition("Degraded")["status"] == "False")
 
+    def test_only_the_port_of_raft_is_blocked(self):
+        self.create()
+        cut = self.followers[0]
+        with Writer(self.vault) as writer, self.dropping(cut, "-p", "tcp", "--dport", "8201"):
+            began = time.monotonic()
+            until("it to leave the Services", lambda: self.in_services() == set(self.before) - {cut}, 60)
+            print(f"  it has left the Services after {time.monotonic() - began:.1f} s", flush=True)
+            self.wait_message("it applies no writes of the leader")
+        self.wait_ready()
+        self.assertEqual(writer.lost(), [])
+        self.assertEqual(self.vault.identities(), self.before)
+
     def test_the_network_of_a_server_fails_under_a_living_kubelet(self):
         self.create()
         lost = self.followers[0]

@@ -129,6 +129,17 @@ TEST(Serving, ALeaderIsKilledOnlyIfAMajorityOfOthersCanDoBetter) {
               HasSubstr("ten minutes"));
 }
 
+TEST(Serving, AServerThatStaysBehindTheLeaderFailsUnlessItsDiskIsSlow) {
+  ServingState state = disk_waits(seconds{0});
+  state.behind = seconds{10};
+  EXPECT_EQ(verdict(state), "");
+  state.behind = seconds{11};
+  EXPECT_THAT(find_fault(state).value_or(Fault{}).cause, HasSubstr("TCP port 8201"));
+  state.places[0].waiting = seconds{11};
+  state.places[0].disk_busy = true;
+  EXPECT_EQ(verdict(state), "");
+}
+
 TEST(Serving, TheAnswersOfPeersAddUp) {
   Succession succession{.since_kill = minutes{20}};
   count_answers("10.0.0.1 1 0 -1\nfd00::2 0 1 5000\n10.0.0.3 nonsense\n", succession);
