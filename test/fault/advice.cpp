@@ -287,7 +287,9 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
           desk_.name()));
     }
     desk_.perform("run 3m");  // the operator tries again by itself
-  } else if (reason == "RestoredLoginMissing") {
+  } else if (reason == "RestoredLoginMissing" ||
+             (reason == "JoinWaitsForLeader" &&
+              message.find("create-login") != std::string::npos)) {
     desk_.perform(fmt::format("login-token {} root", desk_.name()));
     annotate("openbao.org/create-login", fmt::format(R"("{}")", desk_.new_token()));
   } else if (reason == "RestoreHoldOrphaned") {

@@ -7,6 +7,8 @@
 
 #include "baokeeper/api/move_in.hpp"
 
+#include <fmt/format.h>
+
 namespace baokeeper::workload {
 
 async::Task<Result<servers::Leader>> reach_leader(Pass& pass) {
@@ -28,6 +30,15 @@ async::Task<Result<servers::Leader>> reach_leader(Pass& pass) {
     }
   }
   const auto token = co_await operator_token(pass, *at);
+  if (token.is(ErrorKind::NotFound)) {
+    co_return make_error(
+        ErrorKind::NotFound,
+        fmt::format(
+            "the operator has no login until you run kubectl baokeeper create-login {} -n {} "
+            "with an administrator's token in BAO_TOKEN",
+            pass.cluster.key.name,
+            pass.cluster.key.namespace_));
+  }
   if (!token) {
     co_return make_error(token.error().kind,
                          "the operator cannot log in: " + token.error().message);
