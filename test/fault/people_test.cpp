@@ -92,12 +92,15 @@ std::string phase_and_kind(const Chance& chance) {
   return chance.phase.empty() || is_crossing(chance) ? "" : chance.phase + ", " + kind_of(chance);
 }
 
-/// Whether known_failures.txt lists the complaint, as "situation | act | rule | why".
-bool is_known(const Chance& chance, const std::string& rule) {
+/// Whether known_failures.txt lists the complaint, as "situation | act | rule | why". Outside an
+/// operation the story stands for the situation.
+bool is_known(const std::string& story, const Chance& chance, const std::string& rule) {
   std::ifstream file("test/fault/known_failures.txt");
   const std::string kind = kind_of(chance);
-  const std::string start = fmt::format(
-      "{} | {} | {} | ", chance.situation, kind.substr(0, kind.find(" at write")), rule);
+  const std::string start = fmt::format("{} | {} | {} | ",
+                                        chance.situation.empty() ? story : chance.situation,
+                                        kind.substr(0, kind.find(" at write")),
+                                        rule);
   for (std::string line; std::getline(file, line);) {
     if (line.starts_with(start)) {
       return true;
@@ -116,7 +119,7 @@ void report(const std::string& story, const std::vector<Act>& acts) {
       std::cout << fmt::format(
           "{}, {}: the same without the act\n{}", story, point, listed(act.excused));
     }
-    const auto is_new = [&act](const auto& one) { return !is_known(act.chance, one.first); };
+    const auto is_new = [&](const auto& one) { return !is_known(story, act.chance, one.first); };
     if (std::ranges::none_of(act.verdict.complaints, is_new)) {
       if (!act.verdict.complaints.empty()) {
         std::cout << fmt::format(

@@ -80,21 +80,30 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
     }
   };
   std::string trace, told;
+  const auto perform = [&](const std::string& command) {
+    const std::string answer = stage.perform(command);
+    trace += answer;
+    told += command + "\n" + answer + stage.perform("writes") + "\n";
+  };
   for (const auto& command : commands) {
     spoiler.rehearse(command.starts_with("cluster "));  // how clusters begin, `create` tells
     if (command == "restart-operator" || command == "stop-operator") {
       key_at_risk = key_at_risk || !seal_keys_kept(world);
     }
-    const std::string answer = stage.perform(command);
-    trace += answer;
-    told += command + "\n" + answer + stage.perform("writes") + "\n";
+    perform(command);
   }
   spoiler.rehearse(false);
-  trace += stage.perform("run 5s");
+  perform("run 5s");
   spoiler.rehearse(true);  // what is spoiled must have a safety pass left to be mended in
-  trace += stage.perform("run 6m");
+  perform("run 6m");
   if (spoiler.spoil().kind == Spoil::Kind::EventDropped) {
-    trace += stage.perform("run 5m55s");
+    perform("run 5m55s");
+  }
+  for (const std::string& cluster : world.fleet.clusters()) {
+    const std::string name = cluster.substr(cluster.find('/') + 1);
+    const auto object = world.object(kube::kOpenBaoClusters, name);
+    told +=
+        name + " " + kube::canonical_text(kube::array_at(object, {"status", "conditions"})) + "\n";
   }
   Outcome outcome;
   outcome.told = std::move(told);
