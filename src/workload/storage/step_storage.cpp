@@ -114,7 +114,8 @@ async::Task<bool> remove(Pass& pass, kube::Ref ref, kube::DeleteOptions options)
 /// Removes a claim that never had a volume, so that the StatefulSet makes it as spec says now. One
 /// with the old claim template in it goes first, its pods stay, and the next pass makes it again.
 async::Task<void> make_anew(Pass& pass, ClaimView claim) {
-  if (api::is_blocked(api::Action::Recreate, pass.cluster)) {
+  // A backup tool may be about to put the data of a returning cluster into it.
+  if (api::is_blocked(api::Action::Recreate, pass.cluster) || pass.workload.returning) {
     co_return;
   }
   // The StatefulSet goes first, and an old list shows no volume where there is one by now.
