@@ -262,7 +262,15 @@ async::Task<Result<api::Cluster>> Writer::write_now(const api::Cluster& cluster,
       store_.write_through(kube::kOpenBaoClusters, written.value(), 0);
       co_return api::parse_cluster(std::move(written).value());
     }
-    if (exact || !written.is(ErrorKind::Conflict) || newest_version(store_, cluster) == version) {
+    const bool is_unheard_of = newest_version(store_, cluster) == version;
+    if (written.is(ErrorKind::Conflict) && is_unheard_of) {
+      // Or every pass would decide on the old status, and fail here, until the watch has told.
+      kube::Ref same{kube::kOpenBaoClusters, cluster.key};
+      if (const auto live = co_await api_.get(std::move(same))) {
+        store_.write_through(kube::kOpenBaoClusters, *live, 0);
+      }
+    }
+    if (exact || !written.is(ErrorKind::Conflict) || is_unheard_of) {
       co_return told(written.error());
     }
     conflict = written.error();  // somebody else's write came between, and we know of it by now
