@@ -59,6 +59,11 @@ bool Mesh::any_voter(Side side) const {
 
 bool Mesh::any_vote_due(Side side) const { return count_peers(side, servers::is_vote_due) > 0; }
 
+bool Mesh::may_vote(Node node) const {
+  const servers::Peer* found = peer(node);
+  return found != nullptr && (is_lost(node) ? found->voter : servers::is_vote_due(*found));
+}
+
 bool Mesh::any_demoted(Side side) const {
   const auto matches = [](const servers::Peer& one) { return one.keeps_up && one.wished == false; };
   return count_peers(side, matches) > 0;
@@ -91,6 +96,11 @@ std::string Mesh::vote_trouble(Side side) const {
       excused.insert(name({side, ordinal}));
     } else if (!is_listed) {
       missing = name({side, ordinal});
+    }
+  }
+  for (int ordinal = 0; side == Side::Blue && ordinal < replicas(Side::Green); ++ordinal) {
+    if (const Node green{Side::Green, ordinal}; is_lost(green) && !may_vote(green)) {
+      excused.insert(name(green));  // whatever autopilot wishes
     }
   }
   for (const auto& found : seen_.raft->peers) {

@@ -48,6 +48,8 @@ class Mesh {
   bool any_demoted(Side side) const;
   /// One of them votes, or autopilot is about to let it.
   bool any_vote_due(Side side) const;
+  /// The same of one server. One that is lost cannot get a vote, and OpenBao demotes only voters.
+  bool may_vote(Node node) const;
   bool all_vote(Side side) const;
   /// Every server of `side` votes, nobody else does, and autopilot means to change none of it.
   /// In a replacement it does not matter whether a Blue server votes that is down, nor in a

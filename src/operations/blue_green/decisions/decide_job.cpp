@@ -175,8 +175,7 @@ bool is_job_done(const BlueGreenStatus& status, const Observation& seen) {
       return seen.job && seen.job->data_bytes > 0;
     case BlueGreenPhase::DemotingBlue:
       if (const auto single = mesh.single()) {
-        const auto* peer = mesh.peer(*single);
-        return *leader != *single && (peer == nullptr || !is_vote_due(*peer));
+        return *leader != *single && !mesh.may_vote(*single);
       }
       return leader->side == Side::Green && mesh.votes_exactly(Side::Green);
     case BlueGreenPhase::Cleanup:

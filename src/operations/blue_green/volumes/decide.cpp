@@ -53,7 +53,7 @@ Step release_old_claim(const ClaimView& claim, const Observation& seen, Node ser
 
 /// The server loses its volume only while it has no vote and everybody else has all data.
 Step delete_old_claim(const Mesh& mesh, const ClaimView& claim, Node server) {
-  if (const auto* peer = mesh.peer(server); peer != nullptr && is_vote_due(*peer)) {
+  if (mesh.may_vote(server)) {
     return blue_green::advance(api::BlueGreenPhase::DemotingBlue);
   }
   if (const auto step = missing_commit(mesh)) {
