@@ -77,7 +77,8 @@ async::Task<KeysTaken> open_server(const Services& services,
     const auto after = co_await services.bao.seal_status(at);
     co_return after && !unsure ? KeysTaken::Unsure : KeysTaken::Stuck;
   }
-  if (error == ErrorKind::Unreachable || error == ErrorKind::Cancelled) {
+  // A proxy or a quota that answers in the server's place says nothing about the keys.
+  if (error && *error != ErrorKind::Invalid && *error != ErrorKind::ServerError) {
     co_return KeysTaken::NotAsked;
   }
   // One that has just joined opens as soon as it has received enough of the data.
