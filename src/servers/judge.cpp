@@ -43,11 +43,13 @@ std::optional<Member> leader_of(Sets sets, const std::optional<RaftView>& raft) 
 
 Trouble leader_trouble(Sets sets) {
   const auto active = active_servers(sets).size();
-  return {"LeaderUnknown",
-          active == 0  ? "No server says that it is active."
-          : active > 1 ? "More than one server says that it is active."
-                       : "The active server's Raft configuration does not name it leader.",
-          -1};
+  return {
+      "LeaderUnknown",
+      active == 0 ? "No server says that it is active."
+      : active > 1
+          ? "More than one server says that it is active."
+          : "The active server's Raft configuration could not be read, or does not name it leader.",
+      -1};
 }
 
 std::optional<RaftView> as_they_say(const ServerSet& set) {

@@ -45,7 +45,8 @@ baokeeper_stories(stories_of_waiting waiting_two_servers waiting_standby_refuses
 baokeeper_stories(stories_of_buckets from_bucket from_bucket_corrected from_bucket_newer_snapshot drill_after_rotations
                   from_bucket_earlier_logins from_bucket_waits)
 baokeeper_stories(stories_of_two_colours blue_green_back_too_late blue_green_last_copy blue_green_promote blue_green_cleanup_lasts)
-baokeeper_stories(stories_of_volumes volumes_other_class volumes_not_asked_for volumes_second_loss volumes_dead_node)
+baokeeper_stories(stories_of_volumes volumes_other_class volumes_not_asked_for volumes_second_loss volumes_dead_node
+                  volumes_lost_before_vote first_node_gone velero_with_other_size return_with_empty_voter)
 baokeeper_stories(stories_of_moves move_in move_in_refused move_in_shamir_voters_restart move_in_deleted_before_login move_in_deleted)
 baokeeper_stories(stories_of_returns delete_without_status never_lived two_volumes_lost return_older_manifest return_without_record
                   return_in_upgrade return_in_key_rotation return_seal_taken_back velero_version_ahead velero_in_restore)

@@ -175,6 +175,17 @@ std::string find_obstacle(const kube::Store& store,
   }
   for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
     const auto restore = api::parse_restore(kube::Store::parse(*cached));
+    // Such a restore waits for a leader or for a person, also when it is deleted.
+    if (restore && !restore->settled() && restore->status.phase == api::RestorePhase::Unknown) {
+      return fmt::format(
+          "OpenBaoRestore {0} has not ended, and could replace the recovered data. This ends it "
+          "and pauses the cluster: kubectl -n {1} annotate --overwrite openbaorestore {0} "
+          "{2}={3}/Abandon",
+          cached->name(),
+          cluster.key.namespace_,
+          api::kRestoreAcknowledgeAnnotation,
+          restore->uid);
+    }
     if (restore && !restore->settled()) {
       return fmt::format(
           "OpenBaoRestore {} has not ended, and could replace the recovered data. End it, or "

@@ -197,8 +197,10 @@ std::string unschedulable_message(const PodView& pod,
     return other.first != pod.ordinal && other.second.waiting_reason == "Unschedulable";
   };
   const int servers = set.stateful_set ? set.stateful_set->replicas : 0;
+  const bool has_others =
+      cluster.initialized() || api::awaits_move(cluster) || api::has_no_votes(cluster);
   if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
-      (blocker && blocker->state != api::State::BackingUp) ||
+      !has_others || (blocker && blocker->state != api::State::BackingUp) ||
       std::ranges::any_of(set.pods, has_no_node)) {
     const auto audit = api::audit_storage(cluster);
     command = fmt::format("kubectl -n {} delete pvc/{}{} pod/{}",
@@ -211,9 +213,9 @@ std::string unschedulable_message(const PodView& pod,
   }
   return fmt::format(
       "{} Uncordon or add a node that can mount its volume. If the volume's node or zone is gone "
-      "for good, this gives the server a new "
-      "one with the data of the others: {}",
+      "for good, this gives the server a new one{}: {}",
       as_sentence(message),
+      has_others ? " with the data of the others" : "",
       command);
 }
 

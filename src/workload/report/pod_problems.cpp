@@ -36,7 +36,9 @@ std::string trouble_message(const Pass& pass,
   // The leader of servers that move in, or of a standby, is not one of ours.
   const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
                       api::has_no_votes(pass.cluster);
-  if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound && is_led) {
+  const bool is_new = !pass.workload.initialized && !pass.observe().lived_before;
+  if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound &&
+      (is_led || is_new)) {
     return unschedulable_message(pod, claim->second, pass.cluster, set);
   }
   const api::Problem* before = pass.problems.reported(reason, subject_of(pod));

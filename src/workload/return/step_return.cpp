@@ -3,6 +3,7 @@
 #include "../annotate_cluster.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../prepare/decide_adopted_upgrade.hpp"
+#include "../raft/decide_empty_volume.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../storage/data_claims.hpp"
 #include "find_remains.hpp"
@@ -84,12 +85,14 @@ async::Task<void> begin_return(Pass& pass, Remains remains) {
   pass.requeue_after(async::Duration::zero());
 }
 
+/// Every server is unsealed, or waits for a leader in front of an empty volume.
 bool all_servers_open(const Observation& seen) {
   return seen.stateful_set && static_cast<int>(seen.pods.size()) == seen.stateful_set->replicas &&
          std::ranges::all_of(seen.pods, [&](const auto& entry) {
            const auto server = seen.servers.find(entry.first);
-           return server != seen.servers.end() && server->second.answered &&
-                  server->second.initialized && !server->second.sealed;
+           return entry.second.waits_for_name ||
+                  (server != seen.servers.end() && server->second.answered &&
+                   server->second.initialized && !server->second.sealed);
          });
 }
 
@@ -151,20 +154,29 @@ void await_leader(Pass& pass) {
     returning->leaderless = true;
     pass.requeue_after(std::chrono::milliseconds{100});
   }
-  const bool unexplained = pass.problems.current().empty() && all_servers_open(pass.observe());
+  const bool unexplained = pass.problems.current().empty() && all_servers_open(pass.observe()) &&
+                           !is_everything_lost(pass.observe());
   const bool may_go_back = returning->leaderless && !returning->earlier_version.empty() &&
                            !same_version(returning->earlier_version, release->version);
   if (!pass.debounce(
           kNoLeaderAfterReturn, unexplained || may_go_back ? "no leader" : "", kTroublePatience)) {
     return;
   }
-  const std::string earlier =
+  std::string other_ways =
       returning->earlier_version.empty()
           ? std::string()
           : fmt::format(
                 " The upgrade from {0} was not finished: set spec.version to {0} to try "
                 "that version again.",
                 returning->earlier_version);
+  if (std::ranges::any_of(pass.observe().pods,
+                          [](const auto& one) { return one.second.waits_for_name; })) {
+    other_ways += fmt::format(
+        " If too many voters have an empty volume, go on from one that is left: kubectl baokeeper "
+        "recover {} -n {}.",
+        pass.cluster.key.name,
+        pass.cluster.key.namespace_);
+  }
   pass.facts.leaderless = true;
   pass.problem(kNoLeaderAfterReturn,
                fmt::format("The servers have version {} on the volumes of an earlier cluster, and "
@@ -172,7 +184,7 @@ void await_leader(Pass& pass) {
                            "spec.version to it: the servers then restart with it.{} Otherwise look "
                            "at their logs, and at the network between the pods (port 8201).",
                            release->version,
-                           earlier),
+                           other_ways),
                true);
 }
 

@@ -40,8 +40,9 @@ TEST(Leader, SaysSoItselfAndIsNamedByItsOwnConfiguration) {
   EXPECT_EQ(leader_of({&set}, led_by("c-1", "c-1"))->ordinal, 1);
   EXPECT_FALSE(leader_of({&set}, led_by("c-0", "c-1"))) << "it names another";
   EXPECT_FALSE(leader_of({&set}, led_by("c-1", "c-0"))) << "another said so";
-  EXPECT_EQ(leader_trouble({&set}).message,
-            "The active server's Raft configuration does not name it leader.");
+  EXPECT_EQ(
+      leader_trouble({&set}).message,
+      "The active server's Raft configuration could not be read, or does not name it leader.");
 }
 
 TEST(Leader, IsTakenAtItsWordWhereNobodyMayReadTheConfiguration) {
