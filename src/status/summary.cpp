@@ -332,10 +332,18 @@ std::string phase(const api::Cluster& cluster, const Facts& facts) {
 }
 
 /// The version that all servers run; the one before while they differ or are not all known. Of a
-/// new cluster it is that of its first servers.
+/// new cluster it is that of its first servers. Outside an upgrade, a server that is away comes
+/// back with the accepted release.
 std::string current_version(const api::Cluster& cluster, const Facts& facts) {
   const std::string before = cluster.current_version();
-  const bool all_known = static_cast<int>(facts.versions.size()) >= facts.replicas;
+  const auto is_settled_release = [&cluster](const std::string& version) {
+    return kube::text_at(cluster.status, {"release", "version"}) == version &&
+           kube::object_at(cluster.status, {"upgrade"}).empty() &&
+           kube::object_at(cluster.status, {"operationLock"}).empty();
+  };
+  const bool all_known =
+      static_cast<int>(facts.versions.size()) >= facts.replicas ||
+      (!before.empty() && !facts.versions.empty() && is_settled_release(facts.versions.front()));
   if (facts.versions.empty() || (!all_known && (!before.empty() || !facts.initialized))) {
     return before;
   }

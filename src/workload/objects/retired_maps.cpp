@@ -40,8 +40,9 @@ std::vector<kube::Ref> retired_maps(const Pass& pass, const std::set<std::string
     const bool of_pods = api::is_config_map_name(cluster, cached->name()) ||
                          api::revision_of_accepted_map(cluster, cached->name()) ||
                          is_kept_for_pods(pass, *cached);
+    const bool is_without_owner = cached->controller_uid().empty();  // a backup tool restored it
     if (!of_pods || wanted.contains(std::string(cached->name())) || cached->deleting() ||
-        cached->controller_uid() != cluster.uid) {
+        (cached->controller_uid() != cluster.uid && !is_without_owner)) {
       continue;
     }
     if (!settled) {

@@ -109,8 +109,9 @@ async::Task<Next> step_named(Pass& pass) {
 
 async::Task<Next> step_empty_volumes(Pass& pass) {
   const Observation& seen = pass.observe();
-  std::erase_if(pass.memory.raft.admitted,
-                [&](const std::string& name) { return ready_pod(seen, name) != nullptr; });
+  std::erase_if(pass.memory.raft.admitted, [&](const std::string& name) {
+    return !seen.stateful_set || ready_pod(seen, name) != nullptr;
+  });
   const bool lost = !api::follows_peer(pass.cluster) && is_everything_lost(seen);
   if (!api::follows_peer(pass.cluster)) {
     co_await ask_about_loss(pass, lost);
