@@ -63,7 +63,8 @@ bool advises_recovery(const Desk& desk, const std::string& reason, const std::st
   const bool lacks_leader = (reason == "QuorumLost" || reason == "NoLeaderElected") &&
                             (desk.is_true(condition::kStalled) || node_is_gone ||
                              message.find("(its volume is empty)") != std::string::npos);
-  return (lacks_leader || reason == "StandbyBlocked") &&
+  return (lacks_leader || reason == "StandbyBlocked" || reason == "DataLost" ||
+          reason == "NoLeaderAfterReturn") &&
          message.find("baokeeper recover") != std::string::npos &&
          !desk.is_true(condition::kQuorumRecovery);
 }
@@ -143,6 +144,11 @@ bool Advice::give_new_volume() {
         desk_.new_token(),
         replaced)));
   } else {
+    static const std::regex other(" pvc/((?!data-)\\S+)");
+    std::smatch claim;
+    if (std::regex_search(message, claim, other)) {
+      desk_.perform("delete PersistentVolumeClaim " + claim[1].str());
+    }
     desk_.perform("wipe " + wiped);
   }
   desk_.perform(kTimeToTakeEffect);
@@ -150,6 +156,11 @@ bool Advice::give_new_volume() {
 }
 
 bool Advice::follow() {
+  // Without those rights the operator cannot do what the other advice asks of it.
+  if (const auto first = desk_.condition(condition::kDegraded);
+      first.reason == "LoginKeysNotFollowed" && follow_problem(first.reason, first.message)) {
+    return true;
+  }
   if (!awaits_repairs && desk_.world().nodes().volume_label == sim::Nodes::kHostLabel &&
       give_new_volume()) {
     return true;
@@ -227,7 +238,10 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
   } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
     for (const auto& restore : desk_.restores()) {
-      desk_.perform("delete OpenBaoRestore " + kube::key_of(*restore).name);
+      const std::string name = kube::key_of(*restore).name;
+      desk_.perform(message.find("/Abandon") == std::string::npos
+                        ? "delete OpenBaoRestore " + name
+                        : fmt::format("acknowledge {} Abandon", name));
     }
   } else if (reason == "ReplacementFailed" &&
              message.find("Remove spec.storage.replace") != std::string::npos) {
@@ -236,12 +250,18 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
              reason == "StorageShrinkNotSupported" || reason == "StorageResizeNotSupported") {
     desk_.perform(fmt::format("replace {} {}", desk_.name(), desk_.new_token()));
     desk_.perform("run 1m");
+  } else if (const auto asked = message.find("is gone, delete pod ");
+             reason == "ServerCannotLead" && asked != std::string::npos && followed_[reason] > 0) {
+    const auto name = asked + std::string_view("is gone, delete pod ").size();
+    desk_.perform("delete Pod " + message.substr(name, message.find('.', name) - name));
+    desk_.perform("run 1m");
   } else if (reason == "UpgradeNeedsQuorum") {
     desk_.edit({{"replicas", 3}});
   } else if (const auto pod = message.find("delete pod ");
-             reason == "StaleCache" && pod != std::string::npos) {
+             (reason == "StaleCache" || reason == "Terminating") && pod != std::string::npos) {
     const auto name = pod + std::string_view("delete pod ").size();
-    desk_.perform("delete Pod " + message.substr(name, message.find(' ', name) - name));
+    desk_.perform("delete Pod " + message.substr(name, message.find(' ', name) - name) +
+                  (reason == "Terminating" ? " Force" : ""));
     desk_.perform("run 1m");
   } else if (reason == "AwaitingApproval") {
     desk_.perform("approve " + desk_.name());
@@ -281,6 +301,9 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
   } else if (reason == "RestoreFromRemoved") {
     return correct_spec();
   } else if (reason == "RestoreFromFailed") {
+    if (message.find("set spec.version") != std::string::npos) {
+      return correct_spec();
+    }
     if (message.find("ignoreNewer") != std::string::npos) {
       desk_.perform(fmt::format(
           R"(edit {0} {{"spec": {{"restoreFrom": {{"cluster": "{0}", "snapshot": null}}}}}})",
@@ -288,15 +311,23 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
     }
     desk_.perform("run 3m");  // the operator tries again by itself
   } else if (reason == "RestoredLoginMissing" ||
+             (reason == "LoginKeysNotFollowed" && followed_[reason] == 0) ||
              (reason == "JoinWaitsForLeader" &&
               message.find("create-login") != std::string::npos)) {
     desk_.perform(fmt::format("login-token {} root", desk_.name()));
     annotate("openbao.org/create-login", fmt::format(R"("{}")", desk_.new_token()));
+  } else if (const auto patch = message.find(R"({"phase":"Idle")");
+             reason == "VolumesOfAnotherLife" && patch != std::string::npos) {
+    desk_.perform(fmt::format("blue-green {} {}",
+                              desk_.name(),
+                              message.substr(patch, message.find('}', patch) + 1 - patch)));
   } else if (reason == "RestoreHoldOrphaned") {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
-  } else if (reason == "SelfInitFailed" && message.starts_with("An earlier")) {
+  } else if (reason == "SelfInitFailed" &&
+             message.find("delete PersistentVolumeClaim") != std::string::npos &&
+             (message.starts_with("An earlier") || followed_[reason] > 0)) {
     desk_.perform(fmt::format("wipe {}-0", desk_.name()));
     desk_.perform(kTimeToTakeEffect);
   } else if (reason == "UnsealKeyChanged" ||

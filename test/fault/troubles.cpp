@@ -20,6 +20,7 @@ void Troubles::note(const std::string& command) {
       {"full-nodes", "full-nodes"},
       {"hangs", "hangs {} no"},
       {"image", "image {} there"},
+      {"kms-gone", "kms-gone {} no"},
       {"link", "link back"},
       {"needs-memory", "needs-memory {}"},
       {"node", "node {} back"},
@@ -29,6 +30,7 @@ void Troubles::note(const std::string& command) {
       {"registries", "registries back"},
       {"restore-jobs", "restore-jobs well"},
       {"rights", "rights {} all"},
+      {"schema", "schema"},
       {"schema-rules", "schema-rules none"},
       {"setup-fails", "setup-fails {} no"},
       {"silent", "silent"},
@@ -36,6 +38,7 @@ void Troubles::note(const std::string& command) {
       {"spoil-snapshots", "spoil-snapshots none"},
       {"stateful-sets", "stateful-sets go"},
       {"stays-sealed", "stays-sealed {} no"},
+      {"volumes", "volumes 1Pi"},
   };
   std::istringstream words(command);
   std::string name, first, second;

@@ -293,12 +293,16 @@ void Stage::edit_status(const std::string& name, const std::function<void(kube::
       "somebody");
 }
 
-/// delete KIND NAME [Foreground | Background | Orphan]
+/// delete KIND NAME [Foreground | Background | Orphan | Force]
 std::string Stage::remove(Arguments& arguments) {
   const Invariants::ByHand person(invariants_);
   std::string kind, name;
   kube::DeleteOptions options;
   arguments >> kind >> name >> options.propagation;
+  if (options.propagation == "Force") {
+    options = {};
+    options.grace_seconds = 0;
+  }
   name = with_hash(world_, resource_of(kind), name);
   return world_.server.remove(ref(resource_of(kind), name), options) ? "" : "not there\n";
 }
