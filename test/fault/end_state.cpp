@@ -144,9 +144,11 @@ void forget_noise(kube::json::value& value, const std::string& path = {}) {
       "peerLeader",
       "lagMilliseconds",
       "pausedSeconds",
+      "startSeconds",
       "dataBytes",  // elections and logins add to the data
       "openbao.org/admitted",
       "openbao.org/pod-awaited",
+      "openbao.org/restart",            // when a server was last asked to
       "openbao.org/started-with",       // a UID and a time
       "openbao.org/setup-error",        // begins with a time; the conditions show its effect
       "openbao.org/restore-target-of",  // a UID
@@ -155,6 +157,8 @@ void forget_noise(kube::json::value& value, const std::string& path = {}) {
       "openbao.org/restore-canary",     // a pod's address
       "openbao.org/restore-again",      // a UID
       "openbao.org/rendered-hash",      // hashes the owner's UID, too
+      "velero.io/backup-name",          // the operator may have been quicker to make it again
+      "velero.io/restore-name",
       "controller-revision-hash",
       "blueControllerRevision",
       "initialization",
@@ -180,6 +184,11 @@ void forget_noise(kube::json::value& value, const std::string& path = {}) {
       }
     }
   } else if (auto* array = value.if_array()) {
+    // That condition is there only if there has been a warning.
+    const auto ended = std::ranges::remove_if(*array, [](const kube::json::value& one) {
+      return one.is_object() && kube::text_at(one.get_object(), {"reason"}) == "NoWarnings";
+    });
+    array->erase(ended.begin(), ended.end());
     for (auto& element : *array) {
       forget_noise(element, path);
     }
@@ -251,6 +260,12 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
         return kube::canonical_text(one);
       });
     }
+    if (!kube::array_at(item.get_object(), {"status", "warnings", "unchecked"}).empty()) {
+      // They are listed as they were found.
+      std::ranges::sort(object.at("status").at("warnings").at("unchecked").as_array(),
+                        {},
+                        [](const auto& one) { return kube::canonical_text(one); });
+    }
     name_owners(object, owners);
     forget_noise(object);
     text += fmt::format("{} {}\n", resource.kind, kube::canonical_text(object));
@@ -264,7 +279,8 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
 std::string with_numbers(const std::string& text) {
   static const std::regex by_chance(
       "[-0-9T]{19}Z-[0-9a-f]{8}\\.snap|"  // a backup by hand is named after its moment
-      "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{12}|[0-9a-f]{8}|20[0-9]{12})\\b");
+      "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{12}|[0-9a-f]{8}|s[0-9a-f]{4}|20[0-9]{12}"
+      ")\\b");
   std::map<std::string, std::size_t> known;
   std::set<std::string> lines;  // sorted, because names hold such hashes
   std::istringstream given(text);

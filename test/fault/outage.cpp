@@ -2,6 +2,7 @@
 
 #include "fault/advice.hpp"
 
+#include "baokeeper/api/labels.hpp"
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
@@ -35,15 +36,21 @@ void sit_out(Desk& desk, std::size_t variant) {
 }
 
 /// Whether the data outlives the volumes of one node. A recovery goes on from a single volume.
-bool has_other_copies(const Desk& desk) {
+bool has_other_copies(const Desk& desk, const std::string& node) {
+  const auto is_elsewhere = [&](const sim::Server* server) {
+    const auto pod = desk.world().object(kube::kPods, server->node_id());
+    return kube::text_at(pod, {"spec", "nodeName"}) != node;
+  };
   return kube::number_at(desk.cluster(), {"spec", "replicas"}) >= 3 &&
+         (desk.client().acknowledged(desk.name()) == 0 ||
+          std::ranges::any_of(servers_with_pods(desk), is_elsewhere)) &&
          !desk.is_true(api::condition::kQuorumRecovery);
 }
 
 std::set<std::string> volumes_that_stay(const Desk& desk) {
   std::set<std::string> uids;
   for (const auto& claim : desk.world().server.store().list(kube::kPersistentVolumeClaims, "")) {
-    if (!kube::is_deleting(*claim)) {
+    if (!kube::is_deleting(*claim) && kube::label_of(*claim, api::kClusterLabel) == desk.name()) {
       uids.emplace(kube::uid_of(*claim));
     }
   }
@@ -179,7 +186,7 @@ void let_node_die(Desk& desk, std::size_t variant, Complaints& complaints) {
     complaints.emplace("node", "status does not name it: " + why_unsettled(desk));
   }
   const bool is_replaced = choice("end", variant, 2) == 0;
-  if (is_replaced && choice("volumes", variant, 2) == 0 && has_other_copies(desk)) {
+  if (is_replaced && choice("volumes", variant, 2) == 0 && has_other_copies(desk, node)) {
     desk.perform("volumes-bound host");
   }
   desk.perform(fmt::format("node {} {}", node, is_replaced ? "replaced" : "back"));

@@ -96,7 +96,9 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
   perform("run 5s");
   spoiler.rehearse(true);  // what is spoiled must have a safety pass left to be mended in
   perform("run 6m");
+  Outcome outcome;
   if (spoiler.spoil().kind == Spoil::Kind::EventDropped) {
+    outcome.earlier_state = end_state(world);
     perform("run 5m55s");
   }
   for (const std::string& cluster : world.fleet.clusters()) {
@@ -105,7 +107,6 @@ Outcome play(const std::vector<std::string>& commands, Spoiler& spoiler) {
     told +=
         name + " " + kube::canonical_text(kube::array_at(object, {"status", "conditions"})) + "\n";
   }
-  Outcome outcome;
   outcome.told = std::move(told);
   outcome.state = end_state(world);
   outcome.hit = spoiler.hit();
@@ -155,7 +156,8 @@ std::string packed(const Outcome& outcome) {
                                                  outcome.key_at_risk,
                                                  outcome.elected_later_version,
                                                  outcome.keys_told_lost,
-                                                 outcome.requests_told_lost});
+                                                 outcome.requests_told_lost,
+                                                 outcome.earlier_state});
 }
 
 Outcome unpacked_outcome(const std::string& text) {
@@ -178,6 +180,7 @@ Outcome unpacked_outcome(const std::string& text) {
   take(outcome.elected_later_version);
   take(outcome.keys_told_lost);
   take(outcome.requests_told_lost);
+  take(outcome.earlier_state);
   return outcome;
 }
 

@@ -34,6 +34,8 @@ struct Outcome {
   bool elected_later_version = false;  // by the fault: no upgrade can be taken back after that
   int keys_told_lost = 0;              // Events that say so, to a person
   int requests_told_lost = 0;  // Events that say that a request which is sent once got no answer
+  /// Of a run that is longer than the unspoiled one: its state when that one ends.
+  std::string earlier_state;
 };
 
 /// How the process of a point tells its outcome, without `told`.
