@@ -36,6 +36,14 @@ api::Condition Desk::condition(std::string_view type) const {
   return current ? *found : api::Condition{};
 }
 
+void Desk::describe() {
+  for (const auto& query : std::vector<std::string>{
+           "writes", "servers " + name_, "peers " + name_, "placement", "claims"}) {
+    perform(query);
+  }
+  note(kube::canonical_text(kube::object_at(cluster(), {"status"})));
+}
+
 bool Desk::is_true(std::string_view type) const {
   return condition(type).status == api::ConditionStatus::True;
 }

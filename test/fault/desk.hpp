@@ -35,6 +35,8 @@ class Desk {
   std::string perform(const std::string& command);
   /// A line for the log.
   void note(const std::string& line) { log_ += line + "\n"; }
+  /// Puts what helps to understand a failure into the log.
+  void describe();
   /// A merge patch of spec.
   void edit(kube::Object patch);
   /// Replaces spec.

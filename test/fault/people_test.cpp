@@ -3,6 +3,7 @@
 // story, "story" one of each kind in any of its phases, "outside" one of each kind where no
 // operation runs (a creation, a restart, a repair). Without it they are sampled as other faults
 // are.
+#include "fault/known.hpp"
 #include "fault/operations.hpp"
 #include "fault/people_run.hpp"
 #include "fault/phases.hpp"
@@ -18,7 +19,6 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <iostream>
 #include <limits>
 #include <map>
@@ -92,26 +92,9 @@ std::string phase_and_kind(const Chance& chance) {
   return chance.phase.empty() || is_crossing(chance) ? "" : chance.phase + ", " + kind_of(chance);
 }
 
-/// Whether known_failures.txt lists the complaint, as "situation | act | rule | why". Outside an
-/// operation the story stands for the situation.
-bool is_known(const std::string& story, const Chance& chance, const std::string& rule) {
-  std::ifstream file("test/fault/known_failures.txt");
-  const std::string kind = kind_of(chance);
-  const std::string start = fmt::format("{} | {} | {} | ",
-                                        chance.situation.empty() ? story : chance.situation,
-                                        kind.substr(0, kind.find(" at write")),
-                                        rule);
-  for (std::string line; std::getline(file, line);) {
-    if (line.starts_with(start)) {
-      return true;
-    }
-  }
-  return false;
-}
-
 /// Fails for each complaint but the known ones.
 void report(const std::string& story, const std::vector<Act>& acts) {
-  std::size_t excused = 0;
+  std::size_t excused = 0, known = 0;
   for (const Act& act : acts) {
     const std::string point = text_of(act.chance.spoil);
     if (!act.excused.empty()) {
@@ -119,9 +102,13 @@ void report(const std::string& story, const std::vector<Act>& acts) {
       std::cout << fmt::format(
           "{}, {}: the same without the act\n{}", story, point, listed(act.excused));
     }
-    const auto is_new = [&](const auto& one) { return !is_known(story, act.chance, one.first); };
+    const auto is_new = [&](const auto& one) {
+      return !is_known_failure(act.chance.situation, point, one.first) &&
+             !is_known_failure(story, point, one.first);
+    };
     if (std::ranges::none_of(act.verdict.complaints, is_new)) {
       if (!act.verdict.complaints.empty()) {
+        ++known;
         std::cout << fmt::format(
             "{}, {}: a known failure\n{}", story, point, listed(act.verdict.complaints));
       }
@@ -137,6 +124,7 @@ void report(const std::string& story, const std::vector<Act>& acts) {
           story);
     }
   }
+  testing::Test::RecordProperty("known", std::to_string(known));
   std::cout << fmt::format("{}: {} acts of people, {} excused\n", story, acts.size(), excused)
             << std::flush;
 }

@@ -246,6 +246,9 @@ Verdict Person::act(const Spoil& spoil, std::span<const std::string> later) {
   if (crossing) {
     crossing->judge(complaints);
   }
+  if (!complaints.empty()) {
+    desk.describe();
+  }
   return {std::move(complaints), desk.log()};
 }
 

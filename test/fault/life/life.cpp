@@ -34,10 +34,7 @@ class Life {
       check_invariants(desk_, complaints_);
     }
     if (!complaints_.empty()) {
-      for (const auto* query : {"writes", "servers c", "peers c", "placement", "claims"}) {
-        desk_.perform(query);
-      }
-      desk_.note(kube::canonical_text(kube::object_at(desk_.cluster(), {"status"})));
+      desk_.describe();
     }
     return {std::move(complaints_), desk_.log()};
   }
