@@ -285,7 +285,7 @@ async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWri
     std::string uid(kube::uid_of(*written));
     written = co_await drop_fields_of_another(pass, desired.ref, std::move(uid));
   }
-  if (written.is(ErrorKind::Conflict)) {
+  if (written.is(ErrorKind::Conflict) && desired.ref.resource == kube::kStatefulSets) {
     co_await read_again(pass, desired.ref);  // or every try would fail until the watch has told
   }
   if (!written) {
