@@ -58,7 +58,6 @@ network:
   serious: true
   found: >-
     Behind a Service that leads to all servers, an OpenBao standby can acknowledge the revocation of a new token and lose it.
-    A server that is cut off only from TCP port 8201 stays in that Service.
   never: A load balancer; Cilium and Calico
 audit:
   title: Audit logs
@@ -123,6 +122,7 @@ rehearsal:
   level: beta
   needsWorkers: true
   tests: [e2e/upgrade/rehearsal_test.py]
+  found: If the cluster is deleted with `--cascade=orphan` during a rehearsal and the operator then crashes, a copy of the seal key can stay.
   never: Large data; a cloud's seal
 copies:
   title: Restore tests, restores into a new cluster, and restoring one secret
@@ -246,6 +246,7 @@ velero:
   page: operations/return.md
   level: beta
   tests: [live/renamed_test.py]
+  found: In simulation, the operator deleted restored PVCs that still waited for their volumes. That is mended.
   never: Velero itself
 move-in:
   title: Moving in from OpenBao servers with Raft
@@ -263,6 +264,7 @@ take-over:
   page: takeover.md
   level: beta
   tests: [e2e/migration/take_over_test.py, live/taken_over_test.py]
+  found: In simulation, replacing the volume of a server that has not restarted since the take-over did not end.
   never: The Go operator's program; tests load objects that its release 0.1.0 made. Its later releases
 leave:
   title: Leaving for OpenBao's Helm chart
