@@ -11,6 +11,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <vector>
 
 namespace baokeeper::fault {
@@ -132,11 +133,16 @@ bool Person::can(Spoil::Kind kind) const {
     return false;  // somebody has overruled the check of the key, and this person has no other key
   }
   const bool edited = spec_before_ || !restore_.empty();
+  // A PVC that somebody has deleted goes when its pod ends.
+  const auto claims = stage_.world().server.store().list(kube::kPersistentVolumeClaims, "");
+  const auto goes = [](const sim::StoredObject& claim) { return kube::is_deleting(*claim); };
+  const bool keeps_data =
+      retains_data(cluster) && (claims.empty() || !std::ranges::all_of(claims, goes));
   switch (kind) {
     case Spoil::Kind::AppliedAgain:
-      return retains_data(cluster);
+      return keeps_data;
     case Spoil::Kind::EarlierApplied:
-      return retains_data(cluster) && edited;
+      return keeps_data && edited;
     case Spoil::Kind::TakenBack:
       return edited;
     default:
