@@ -6,8 +6,6 @@ namespace baokeeper::pod {
 namespace {
 
 constexpr std::chrono::seconds kTimeToKillInDoubt{60};
-/// A leader tries a server that was away again after 10.24 s at the latest.
-constexpr std::chrono::seconds kTimeToFollow{11};
 
 /// `kTimeToFail` and `kTimeToConfirm` after `lasted` began.
 std::optional<Fault> after_short_wait(Elapsed lasted, std::string cause, bool hangs) {
@@ -95,7 +93,9 @@ std::optional<Fault> broken_place(const ServingState& state) {
 /// It answers reads with old data. A disk that is slow explains that, and has more time.
 std::optional<Fault> no_entries(const ServingState& state) {
   const auto is_slow = [](const PlaceState& place) { return place.waiting >= kTimeToConfirm; };
-  if (state.behind < kTimeToFollow || std::ranges::any_of(state.places, is_slow)) {
+  // A leader needs up to ten seconds to find a server that has just started.
+  if (state.behind < (state.has_applied ? kTimeToFail : kTimeToFailInDoubt) ||
+      std::ranges::any_of(state.places, is_slow)) {
     return std::nullopt;
   }
   return Fault{.cause =

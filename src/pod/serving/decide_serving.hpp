@@ -41,10 +41,11 @@ struct ServingState {
   std::string network_devices{};  // the audit devices that are no files, with a comma between two
   Elapsed request_waiting{};      // of our request that passes the audit devices
   Elapsed request_failing{};      // since such requests end with "internal error"
-  bool answers = true;   // sys/leader does, which it does not while a restore locks the server
-  bool applies = false;  // its Raft index has moved lately
-  bool ending = false;   // it was sent SIGTERM or SIGKILL, and may have closed its port
-  Elapsed behind{};      // since it has lacked entries of the leader, and has applied none
+  bool answers = true;      // sys/leader does, which it does not while a restore locks the server
+  bool applies = false;     // its Raft index has moved lately
+  bool ending = false;      // it was sent SIGTERM or SIGKILL, and may have closed its port
+  Elapsed behind{};         // since it has lacked entries of the leader, and has applied none
+  bool has_applied = true;  // anything since it started
 };
 
 struct Fault {

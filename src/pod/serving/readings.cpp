@@ -97,6 +97,7 @@ void Readings::collect(Elapsed now, std::uint64_t leader_index) {
       unsealed_ = *role != "sealed";
       leads_ = role->starts_with("leader");
       const std::uint64_t index = knows_index_ ? std::stoull(role->substr(role->find(' '))) : 0;
+      has_applied_ = has_applied_ || (index_ != 0 && index > index_);
       applied_at_ = std::exchange(index_, index) == index ? applied_at_ : now;
     }
   }
@@ -179,6 +180,7 @@ ServingState Readings::serving_state(Elapsed now) const {
   state.answers = answers_;
   state.applies = is_within(applied_at_, now, kTimeToFail);
   state.behind = now - followed_at_;
+  state.has_applied = has_applied_;
   return state;
 }
 

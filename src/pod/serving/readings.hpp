@@ -57,6 +57,7 @@ class Readings {
   Check role_check_, request_check_, second_request_, seal_check_, member_check_;
   bool answers_ = false, unsealed_ = false, leads_ = false;
   std::uint64_t index_ = 0;
+  bool has_applied_ = false;
   bool knows_index_ = false;  // from the last answer
   Elapsed applied_at_{};
   Elapsed followed_at_{};  // when the index last moved, or was not known to be behind

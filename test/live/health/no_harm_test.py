@@ -152,11 +152,13 @@ class NoHarm(LiveStory):
     def test_only_the_port_of_raft_is_blocked(self):
         self.create()
         cut = self.followers[0]
-        with Writer(self.vault) as writer, self.dropping(cut, "-p", "tcp", "--dport", "8201"):
-            began = time.monotonic()
-            until("it to leave the Services", lambda: self.in_services() == set(self.before) - {cut}, 60)
-            print(f"  it has left the Services after {time.monotonic() - began:.1f} s", flush=True)
-            self.wait_message("it applies no writes of the leader")
+        with Writer(self.vault) as writer:
+            stays("every server in the Services", lambda: len(self.in_services()) == 3, 10, 0.5)
+            with self.dropping(cut, "-p", "tcp", "--dport", "8201"):
+                began = time.monotonic()
+                self.wait_message("it applies no writes of the leader")
+                print(f"  status says so after {time.monotonic() - began:.1f} s", flush=True)
+                until("it to leave the Services", lambda: self.in_services() == set(self.before) - {cut}, 60)
         self.wait_ready()
         self.assertEqual(writer.lost(), [])
         self.assertEqual(self.vault.identities(), self.before)

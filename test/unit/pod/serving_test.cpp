@@ -131,9 +131,10 @@ TEST(Serving, ALeaderIsKilledOnlyIfAMajorityOfOthersCanDoBetter) {
 
 TEST(Serving, AServerThatStaysBehindTheLeaderFailsUnlessItsDiskIsSlow) {
   ServingState state = disk_waits(seconds{0});
-  state.behind = seconds{10};
+  state.behind = seconds{7};
   EXPECT_EQ(verdict(state), "");
-  state.behind = seconds{11};
+  state.behind = seconds{8};
+  EXPECT_EQ(verdict({.behind = seconds{29}, .has_applied = false}), "") << "it has just started";
   EXPECT_THAT(find_fault(state).value_or(Fault{}).cause, HasSubstr("TCP port 8201"));
   state.places[0].waiting = seconds{11};
   state.places[0].disk_busy = true;
