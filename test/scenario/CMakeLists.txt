@@ -37,7 +37,7 @@ baokeeper_stories(stories_of_keys seal_key_awaited seal_key_copies secret_owners
 baokeeper_stories(stories_of_changes seal_other_key_one_server seal_move_setting_changed seal_move_with_shares seal_token_changed
                   external_ca_ends external_certificate_holds_restart active_label clients_ca empty_volume_waits_new_operator)
 baokeeper_stories(stories_of_operations backup_really restore_really upgrade_in_place upgrade_revert upgrade_one_server upgrade_revert_late
-                  upgrade_costs upgrade_snapshot_asked_about)
+                  upgrade_costs upgrade_snapshot_asked_about upgrade_revert_unseen_leader)
 baokeeper_stories(stories_of_waiting waiting_two_servers waiting_standby_refuses waiting_restore_for_key waiting_upgrade_for_key
                   waiting_requests_are_named waiting_after_stopped_upgrade waiting_restore_in_survey waiting_restore_while_growing
                   seal_move_two_servers

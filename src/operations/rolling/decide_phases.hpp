@@ -23,6 +23,8 @@ Step decide_pull_image(const Record& record, const Observation& seen);
 Step decide_place_leader(const Record& record, const Observation& seen);
 Step decide_accept_template(const Record& record, const Observation& seen);
 Step decide_pods(const Record& record, const Observation& seen);
+/// Every server has the target and is up, the last one for long enough, and none has ever led.
+bool nobody_leads_with_target(const Record& record, const Observation& seen);
 /// The stop at a server that cannot lead with the target. Nothing: none is known.
 std::optional<Step> decide_failed_setup(const Record& record, const Observation& seen);
 Step decide_converge(const Record& record, const Observation& seen);

@@ -16,7 +16,8 @@ namespace {
 /// the operator, which report no errors, make the upgrade wait this long.
 constexpr std::chrono::seconds kTimeToElect{20};
 
-/// Every server has the target and is up, the last one for long enough, and none has ever led.
+}  // namespace
+
 bool nobody_leads_with_target(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;
   if (upgrade.way_back != api::WayBack::Open || !servers::active_servers({&seen}).empty()) {
@@ -32,8 +33,6 @@ bool nobody_leads_with_target(const Record& record, const Observation& seen) {
     return entry.second.runs_spec_image && started && seen.now - *started >= kTimeToElect;
   });
 }
-
-}  // namespace
 
 std::optional<Step> decide_failed_setup(const Record& record, const Observation& seen) {
   const api::UpgradeStatus& upgrade = *record.upgrade;

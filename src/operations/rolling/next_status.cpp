@@ -246,6 +246,10 @@ Record next_status(const Record& record,
   Record next = record;
   if (next.upgrade) {
     note_facts(*next.upgrade, seen);
+    // A later version has led while the operator could not see it.
+    if (is_revert(*next.upgrade) && seen.stateful_set && nobody_leads_with_target(next, seen)) {
+      next.upgrade->way_back = api::WayBack::Closed;
+    }
     keep_checks(*next.upgrade, step);
   }
   switch (step.kind) {

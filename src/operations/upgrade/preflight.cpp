@@ -181,7 +181,8 @@ static Reason reason_of(const CheckRow& row, CheckVerdict verdict) {
 bool is_midway(const Record& record) {
   return record.upgrade && record.release &&
          (record.release->version != record.upgrade->from_version ||
-          record.release->image != record.upgrade->from_image);
+          record.release->image != record.upgrade->from_image ||
+          record.upgrade->way_back == api::WayBack::Closed);
 }
 
 PreflightResult preflight(const Checked& seen, std::string_view shown_in) {
@@ -193,6 +194,10 @@ PreflightResult preflight(const Checked& seen, std::string_view shown_in) {
       continue;
     }
     const Finding found = row.check(seen);
+    if (seen.midway && found.verdict == CheckVerdict::Unknown &&
+        servers::active_servers({&seen}).empty()) {
+      continue;  // only a leader could tell, and there may be none before the upgrade goes on
+    }
     kinds.push_back(phased::add_finding(
         result,
         {row.name, reason_of(row, found.verdict), row.transient, row.overridable},

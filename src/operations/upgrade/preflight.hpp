@@ -52,7 +52,8 @@ PreflightResult preflight(const Checked& seen, std::string_view shown_in);
 /// Of a rolling upgrade.
 PreflightResult preflight(const Record& record, const Observation& seen);
 
-/// True once the template of another version or image than at the start was accepted.
+/// True once the template of another version or image than at the start was accepted, or a later
+/// version has led.
 bool is_midway(const Record& record);
 
 }  // namespace baokeeper::operations::upgrade
