@@ -127,6 +127,12 @@ Step decide_demoting(const MoveInStatus& status, const Observation& seen) {
     if (const auto step = decide_away(status, seen); step && !status.leading_since) {
       return *step;
     }
+    const auto is_demoted = [&seen](const std::string& id) {
+      return peer_of(seen, id) != nullptr && !is_vote_due(seen, id);
+    };
+    if (!status.leading_since && std::ranges::any_of(our_ids(seen), is_demoted)) {
+      return advance(BlueGreenPhase::Promoting);  // somebody took a vote away
+    }
     return status.leading_since
                ? note(Note::TakeLeadBack, "Votes or leadership went back to the old servers.")
                : move_peers("demote", "Votes and leadership go to the new servers.");
