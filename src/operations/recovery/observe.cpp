@@ -193,6 +193,15 @@ std::string find_obstacle(const kube::Store& store,
           cached->name());
     }
   }
+  // While a returning cluster waits for a leader, no condition reports this.
+  if (!cluster.annotation(api::kRestoreHoldAnnotation).empty()) {
+    return fmt::format(
+        "The cluster is reserved for a restore that is not under way any more. Remove that "
+        "reservation: kubectl -n {} annotate openbaocluster {} {}-",
+        cluster.key.namespace_,
+        cluster.key.name,
+        api::kRestoreHoldAnnotation);
+  }
   if (blocker && !blocker->refused) {
     return blocker->message() + (blocker->state == api::State::Restoring
                                      ? ""

@@ -49,6 +49,11 @@ phased::Finding check_enough_follow(const Record& record, const Observation& see
   if (seen.seal_failure) {
     return {kRefused, "The seal does not answer, so new servers could not unseal."};
   }
+  if (!mesh.leader() && seen.login && !seen.login->ok) {
+    return {kRefused,
+            as_sentence("The operator cannot log in: " + seen.login->error) +
+                " Run kubectl baokeeper create-login with an administrator's token in BAO_TOKEN."};
+  }
   if (!mesh.leader()) {
     return {kRefused, mesh.leader_trouble().message};
   }
