@@ -36,7 +36,7 @@ const std::set<std::string> kCorrectSpec = {
     "PluginsDiffer",           "ReadReplicaNotReady", "SealChanged",      "SealCredentialsInvalid",
     "SealUnavailable",         "SelfInitFailed",      "ServerCannotLead", "ServerSealed",
     "ShrinkBlocked",           "StandbyBlocked",      "TLSSecretInvalid", "Unschedulable",
-    "VersionsDiffer"};
+    "VersionsDiffer",          "SelfInitChanged"};
 
 /// The merge patch for a message that names a field of spec and says "remove it"; else empty.
 kube::Object patch_that_removes_field(std::string_view message) {
@@ -64,7 +64,7 @@ bool advises_recovery(const Desk& desk, const std::string& reason, const std::st
                             (desk.is_true(condition::kStalled) || node_is_gone ||
                              message.find("(its volume is empty)") != std::string::npos);
   return (lacks_leader || reason == "StandbyBlocked" || reason == "DataLost" ||
-          reason == "NoLeaderAfterReturn") &&
+          reason == "NoLeaderAfterReturn" || reason == "RaftKnowsOldNames") &&
          message.find("baokeeper recover") != std::string::npos &&
          !desk.is_true(condition::kQuorumRecovery);
 }
@@ -102,6 +102,7 @@ std::string why_unsettled(const Desk& desk) {
 
 bool Advice::follow_until(const std::function<bool()>& done) {
   const auto& clock = desk_.world().clock;
+  static const std::regex waits("minutes without another crash|keeps the old one for");
   auto hope_at = clock.now();
   std::uint64_t revision = 0;
   desk_.wait(
@@ -112,8 +113,7 @@ bool Advice::follow_until(const std::function<bool()>& done) {
         const auto now_at = desk_.world().server.store().revision();
         const bool stalled = desk_.is_true(condition::kStalled);
         const bool asks_to_wait =
-            desk_.condition(condition::kDegraded).message.find("minutes without another crash") !=
-            std::string::npos;
+            std::regex_search(desk_.condition(condition::kDegraded).message, waits);
         if (follow() || asks_to_wait || (std::exchange(revision, now_at) != now_at && !stalled)) {
           hope_at = clock.now();
         }
@@ -159,6 +159,11 @@ bool Advice::follow() {
   // Without those rights the operator cannot do what the other advice asks of it.
   if (const auto first = desk_.condition(condition::kDegraded);
       first.reason == "LoginKeysNotFollowed" && follow_problem(first.reason, first.message)) {
+    return true;
+  }
+  if (desk_.condition(condition::kReplacingVolumes).message.find("create-login") !=
+          std::string::npos &&
+      follow_problem("LoginKeysNotFollowed", "")) {
     return true;
   }
   if (!awaits_repairs && desk_.world().nodes().volume_label == sim::Nodes::kHostLabel &&
@@ -236,7 +241,7 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
     request("retry");
   } else if (!awaits_repairs && advises_recovery(desk_, reason, message)) {
     desk_.perform(fmt::format("recover {} {}", desk_.name(), desk_.new_token()));
-  } else if (reason == "RecoveryBlocked" && !desk_.restores().empty()) {
+  } else if (reason == "RecoveryBlocked" && message.find("OpenBaoRestore") != std::string::npos) {
     for (const auto& restore : desk_.restores()) {
       const std::string name = kube::key_of(*restore).name;
       desk_.perform(message.find("/Abandon") == std::string::npos
@@ -321,7 +326,8 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
     desk_.perform(fmt::format("blue-green {} {}",
                               desk_.name(),
                               message.substr(patch, message.find('}', patch) + 1 - patch)));
-  } else if (reason == "RestoreHoldOrphaned") {
+  } else if (reason == "RestoreHoldOrphaned" ||
+             (reason == "RecoveryBlocked" && message.find("restore-hold-") != std::string::npos)) {
     annotate(api::kRestoreHoldAnnotation, "null");
   } else if (reason == "DeletionDuringMove") {
     annotate("openbao.org/delete-during-move", R"("true")");
@@ -353,7 +359,10 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
     // The old servers have the data, or there is none.
     desk_.perform("accept-loss " + desk_.name());
   } else if (reason == "DataLost") {
-    return (latest_.contains("moveFrom") || earlier_.contains("moveFrom")) && correct_spec();
+    const auto has_source = [](const kube::Object& spec) {
+      return spec.contains("moveFrom") || spec.contains("standby");
+    };
+    return (has_source(latest_) || has_source(earlier_)) && correct_spec();
   } else if (!kCorrectSpec.contains(reason) || !correct_spec()) {
     return follow_stopped_upgrade(reason);
   }
@@ -424,7 +433,8 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
     for (const auto other : {text_at(upgrade, {"fromVersion"}),
                              text_at(upgrade, {"targetVersion"}),
                              text_at(status, {"release", "version"}),
-                             text_at(latest_, {"version"})}) {
+                             text_at(latest_, {"version"}),
+                             text_at(earlier_, {"version"})}) {
       version = version.empty() || is_newer(other, version) ? other : version;
     }
   }
