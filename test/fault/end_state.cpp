@@ -113,7 +113,8 @@ void forget_noise(kube::json::value& value, const std::string& path = {}) {
       "renewedAt",
       "renewTime",
       "message",
-      "verdict",  // of the checks at the moment when one refused; its reason is compared
+      "waitingFor",  // a message too; waitingReason is compared
+      "verdict",     // of the checks at the moment when one refused; its reason is compared
       "activeLeader",
       "leader",
       "lastProbeTime",
@@ -278,6 +279,7 @@ std::string objects_of(World& world, const kube::Resource& resource, const Owner
 /// What was hashed stands in the objects.
 std::string with_numbers(const std::string& text) {
   static const std::regex by_chance(
+      "-[0-9]{5}(?=\")|"                  // the end of the name of a Job's pod
       "[-0-9T]{19}Z-[0-9a-f]{8}\\.snap|"  // a backup by hand is named after its moment
       "\\b([0-9a-f]{64}|[0-9a-f]{32}|[0-9a-f]{16}|[0-9a-f]{12}|[0-9a-f]{8}|s[0-9a-f]{4}|20[0-9]{12}"
       ")\\b");

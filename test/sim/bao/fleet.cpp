@@ -207,7 +207,8 @@ std::shared_ptr<RaftGroup> Fleet::initialize(Server& server) {
     return directory && directory->group && directory->group->cluster() == cluster &&
            !directory->of_another_site;
   });
-  if (second) {
+  if (second &&
+      cluster.find("-trial-") == std::string::npos) {  // each rehearsal makes its copy anew
     monitor_.report(timeline_.now(), fmt::format("a second cluster called {} was made", cluster));
   }
   const auto number = groups_.size() + 1;
