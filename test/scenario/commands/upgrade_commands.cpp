@@ -460,6 +460,9 @@ std::string UpgradeCommands::cut_off(Arguments& arguments) {
   const auto& group = server->data().group;
   if (group && group->leader() != nullptr) {
     group->append([](sim::Storage&, sim::Index) {});  // the next heartbeat
+    if (!server->cut_off) {
+      group->evaluate();  // autopilot may promote it now
+    }
   }
   return {};
 }
