@@ -110,7 +110,13 @@ std::optional<api::UpgradeStatus> unfinished_upgrade(const Pass& pass) {
   }
   seen.cluster.status["upgrade"] =
       kube::Object{{"fromVersion", other->second.version}, {"targetVersion", release->version}};
-  return adopted_upgrade(seen, seen.now);
+  auto upgrade = adopted_upgrade(seen, seen.now);
+  if (upgrade) {
+    // In place, a pod would keep its old settings and count as current.
+    upgrade->mode = api::UpgradeMode::Replace;
+    upgrade->mode_reason = "The template of the restored pods is not known.";
+  }
+  return upgrade;
 }
 
 }  // namespace
