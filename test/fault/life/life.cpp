@@ -200,7 +200,12 @@ class Life {
   }
 
   void settle() {
+    const bool replaces_node = std::ranges::any_of(
+        repairs_, [](const Repair& one) { return one.command.ends_with(" replaced"); });
     mend_all();
+    if (replaces_node) {
+      desk_.perform("run 90s");  // its pods may come back, so they are not gone for good yet
+    }
     spoiler_.arm({});
     Advice advice = person();
     // Ready may be out of date until the next resync. The witness waits for that, and status may
