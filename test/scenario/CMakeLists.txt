@@ -54,7 +54,7 @@ baokeeper_stories(stories_of_recoveries recover recover_then_blue_green recover_
                   standby_switch_over standby_promoted standby_is_ahead)
 baokeeper_stories(stories_of_backups backup_scheduled backup_retried backup_killed backup_field_refused drill_once drill_damaged drill_not_enforced)
 baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after restore_operator_restarts restore_answer_lost
-                  restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal)
+                  restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal restore_foreign_then_grow)
 baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix access_deleted login_of_its_own rotated_password
                   mount_deleted_after_snapshot compared_after_restore)
 baokeeper_stories(stories_of_answers secret_id_into_secret secret_id_after_restore generated_password intermediate_ca rate_limited)

@@ -164,7 +164,11 @@ std::optional<Step> decide_new_keys(const api::Restore& restore, const Observati
   if (restore.status.restart) {
     return restart_next(restore, seen);
   }
-  if (seen.servers.size() < 2 || !has_data_of_another_cluster(restore, seen)) {
+  // A single server would refuse those that join later. A disposable copy gets none, and a cluster
+  // that comes from its bucket restarts its first server itself.
+  const bool needs_none =
+      seen.servers.size() < 2 && (restore.disposable() || !seen.cluster->initialized);
+  if (needs_none || !has_data_of_another_cluster(restore, seen)) {
     return std::nullopt;
   }
   if (auto waiting = not_ready_to_restart(restore, seen)) {
