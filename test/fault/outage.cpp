@@ -128,7 +128,10 @@ void lose_volume(Desk& desk, std::size_t variant) {
   desk.perform("run 100ms");
   auto servers = servers_with_pods(desk);
   std::erase_if(servers, [&desk](const sim::Server* one) { return is_last_copy(desk, *one); });
-  if (!servers.empty()) {
+  // The only server of a returning cluster has not opened its volume yet.
+  const bool has_others =
+      servers_with_pods(desk).size() > 1 || desk.client().acknowledged(desk.name()) == 0;
+  if (!servers.empty() && has_others) {
     desk.perform("wipe " + servers[choice("volume", variant, servers.size())]->node_id());
   }
   desk.perform("run 1m");
