@@ -78,6 +78,14 @@ class Move : public testing::Test {
     record.lock = api::OperationLock{claim.operation, claim.holder, claim.operation_id, {}, {}, {}};
   }
 
+  /// Every server votes, and the old ones are to be demoted.
+  void after_the_promotion() {
+    for (auto& peer : seen.raft->peers) {
+      peer.wished = peer.voter = true;
+    }
+    in(BlueGreenPhase::DemotingBlue);
+  }
+
   /// Ours lead and vote, the old ones do not.
   void hand_over() {
     for (auto& peer : seen.raft->peers) {
@@ -135,7 +143,7 @@ TEST_F(Move, HandsNothingOverWhileAnOldVoterIsAway) {
   record.move_in->promotion_approved_at = record.move_in->synced_since = seen.now;
   seen.old[2].server.answered = false;
   EXPECT_EQ(step().reason, "OldServersAway");
-  in(BlueGreenPhase::DemotingBlue);
+  after_the_promotion();
   EXPECT_EQ(step().reason, "OldServersAway");
   std::erase_if(seen.raft->peers, [](const auto& peer) { return peer.name == "id-2"; });
   EXPECT_EQ(step().kind, Step::Kind::Act);
@@ -146,8 +154,14 @@ TEST_F(Move, PromotesNoServerOfANewerVersion) {
   EXPECT_EQ(step().reason, "VersionsDiffer");
 }
 
+TEST_F(Move, PromotesAgainAServerThatSomebodyHasDemoted) {
+  after_the_promotion();
+  seen.raft->peers.back().wished = seen.raft->peers.back().voter = false;
+  EXPECT_EQ(step().phase, BlueGreenPhase::Promoting);
+}
+
 TEST_F(Move, LetsTheOldServersGoOnlyWhenAPersonSaysSo) {
-  in(BlueGreenPhase::DemotingBlue);
+  after_the_promotion();
   EXPECT_EQ(step().action, "demote");
   hand_over();
   EXPECT_EQ(step().note, Note::HandOver);
