@@ -175,6 +175,12 @@ async::Task<void> reconcile_accesses(Pass& pass) {
   if (!memory.repaired.empty()) {
     const auto revoked = co_await revoke_foreign_tokens(pass);
     failed = failed || !revoked;
+    if (!revoked && !pass.stopped) {
+      pass.event({"ManagementFailed",
+                  refused_by_openbao("revoke the tokens of a role that somebody had changed",
+                                     revoked.error())
+                      .message});
+    }
   }
   if (failed ||
       !std::ranges::all_of(memory.entries, [](const auto& one) { return one.second.granted; })) {

@@ -28,7 +28,8 @@ Effect sweep_accesses(Pass& pass);
 async::Task<void> grant_accesses(Pass& pass,
                                  std::vector<ObjectKey> batch,
                                  std::optional<Outcome> obstacle);
-/// Of the roles that were put right: a token keeps what its role gave it.
+/// Of the roles that were put right: a token keeps what its role gave it. Looks at some of the
+/// cluster's tokens, and requeues for the rest.
 Effect revoke_foreign_tokens(Pass& pass);
 
 // objects.cpp

@@ -45,6 +45,7 @@ Effect write_grant(Pass& pass, const Batch& batch, Grant grant) {
   CO_RETURN_IF_ERROR(was);
   if (!was->empty()) {
     pass.memory.access.repaired[grant.role_name] = grant.role;
+    pass.memory.access.unchecked.clear();  // those that were checked may be of this role
   }
   co_return Done{};
 }
@@ -174,21 +175,30 @@ async::Task<void> grant_accesses(Pass& pass,
 }
 
 Effect revoke_foreign_tokens(Pass& pass) {
-  const auto accessors = co_await pass.list("auth/token/accessors");
-  CO_RETURN_IF_ERROR(accessors);
-  for (const std::string& accessor : *accessors) {
-    const auto token = co_await look_up_issued(pass, {}, accessor);
+  AccessMemory& memory = pass.memory.access;
+  if (memory.unchecked.empty()) {
+    auto accessors = co_await pass.list("auth/token/accessors");
+    CO_RETURN_IF_ERROR(accessors);
+    memory.unchecked = std::move(accessors).value();
+  }
+  for (int count = 0; !memory.unchecked.empty(); memory.unchecked.pop_back()) {
+    if (++count > kMostLookups) {
+      pass.requeue_at(pass.now());
+      co_return Done{};
+    }
+    const auto token = co_await look_up_issued(pass, {}, memory.unchecked.back());
     CO_RETURN_IF_ERROR(token);
     const std::string_view name = kube::text_at(*token, {"meta", "role"});
-    if (is_foreign_token(*token, kube::object_at(pass.memory.access.repaired, {name}))) {
-      const auto ended = co_await end_credential(pass, {}, Makes::Token, accessor);
+    if (is_foreign_token(*token, kube::object_at(memory.repaired, {name}))) {
+      const auto ended = co_await end_credential(pass, {}, Makes::Token, memory.unchecked.back());
       CO_RETURN_IF_ERROR(ended);
       pass.event(told("DriftCorrected",
                       "Role {} of an access was changed, and a token that it gave then is revoked.",
                       name));
     }
   }
-  pass.memory.access.repaired.clear();
+  memory.repaired.clear();
+  memory.unchecked.shrink_to_fit();
   co_return Done{};
 }
 

@@ -50,6 +50,8 @@ struct AccessMemory {
   bool policies_listed = false;
   std::set<ObjectKey> in_doubt;
   kube::Object repaired;  // the roles, by name, whose tokens are still to be checked
+  /// The accessors of the tokens that are left to check. Empty until they are listed.
+  std::vector<std::string> unchecked;
   /// When those that are not granted are tried again.
   Retry retry;
 

@@ -66,6 +66,8 @@ Problem end_former_credential(Pass& pass, WriteView& view);
 Effect end_credential(Pass& pass, Place item, Makes kind, std::string accessor);
 /// LeftBehind while a token or lease is out that a role, user or entity got before `time`.
 Problem find_issued(Pass& pass, Line item, Mount mount, api::WallTime time);
+/// A cluster may have millions of tokens. One pass looks up so many, and the next goes on.
+inline constexpr int kMostLookups = 200;
 /// A token by its accessor, or a lease. Empty where it has ended.
 Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_token = true);
 

@@ -105,6 +105,42 @@ class Accesses(LiveStory):
         self.assertEqual(empty_alike(settings()), empty_alike(before))
         self.assertEqual(self.logged_in().read("db"), (200, "db"))
 
+    def give_the_role_to_another_account(self):
+        """Gives ten of its tokens."""
+        accesses.make_tenant(self.namespace, "other")
+        self.ask("POST", f"auth/jwt-apps/role/{self.namespace}.shop",
+                 {"role_type": "jwt", "bound_subject": f"system:serviceaccount:{self.namespace}:other"})
+        others = [self.access.application() for _ in range(10)]
+        self.assertEqual({one.log_in_as(self.namespace, "other") for one in others}, {200})
+        return others
+
+    def test_the_search_through_many_tokens_keeps_no_new_access_waiting(self):
+        self.begin_with_secrets()
+        quota = "sys/quotas/rate-limit/lookups"
+        with world.without_operator():
+            for _ in range(2000):
+                self.ask("POST", "auth/token/create", {"ttl": "1h"})
+            others = self.give_the_role_to_another_account()
+            self.ask("POST", quota, {"path": "auth/token/lookup-accessor", "rate": 50})  # in the place of many more tokens
+        until("the role to be repaired", lambda: self.access.application().log_in_as(self.namespace, "shop") == 200, 60)
+        new = accesses.Access(self.vault, self.namespace, "other")
+        new.apply("other", read=["db"])
+        new.wait_ready()
+        self.assertIn(200, {one.read("db")[0] for one in others})
+        self.ask("DELETE", quota)
+        until("the tokens to end", lambda: {one.read("db")[0] for one in others} == {403}, 90)
+
+    def test_a_search_for_tokens_that_is_refused_is_reported_and_tried_again(self):
+        self.begin_with_secrets()
+        with world.without_operator():
+            self.ask("POST", "sys/policies/acl/no-lists", {"policy": 'path "auth/token/accessors/*" { capabilities = ["deny"] }'})
+            for entity in self.ask("GET", "identity/entity/id?list=true")["keys"]:
+                self.ask("POST", f"identity/entity/id/{entity}", {"policies": ["no-lists"]})
+            others = self.give_the_role_to_another_account()
+        until("the refusal to be reported", lambda: any("could not revoke the tokens" in one["note"] for one in self.vault.events()), 60)
+        self.ask("DELETE", "sys/policies/acl/no-lists")
+        until("the tokens to end", lambda: {one.read("db")[0] for one in others} == {403}, 90)
+
     def make_it_earlier(self):
         """As a release left it whose policies had no UID in their names. Gives the policy's path."""
         role = f"auth/jwt-apps/role/{self.namespace}.shop"

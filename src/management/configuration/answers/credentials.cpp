@@ -8,9 +8,6 @@
 namespace baokeeper::management {
 namespace {
 
-/// In one comparison. The next goes on with the others.
-constexpr int kMostLookups = 200;
-
 /// Each auth method has its own key for the role or user in a token's metadata.
 bool is_token_of(const kube::Object& token, std::string_view mount, std::string_view name) {
   const auto is_name = [name](const auto& one) {
