@@ -46,10 +46,11 @@ bool leaves_services(const Neighbourhood& site, const Fault& fault) {
     // Read replicas and the new servers of an upgrade are not in the same Services.
     const bool is_alike = stateful_set_of(other.name) == stateful_set_of(site.name);
     // Where only its server answers, nobody knows whether it passes. It cannot do worse than one
-    // that answers no reads.
+    // that answers no reads, and a leader has newer data than one that is behind it.
+    const bool cannot_do_worse = !fault.answers_reads || (fault.is_behind && other.leads);
     const bool does_better = other.silent < kTimeToLose
                                  ? other.passes
-                                 : !fault.answers_reads && other.unreachable < kTimeToLose;
+                                 : cannot_do_worse && other.unreachable < kTimeToLose;
     return does_better && (is_alike || !fault.answers_reads);
   });
 }

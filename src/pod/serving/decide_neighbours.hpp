@@ -21,6 +21,7 @@ struct Neighbour {
   Elapsed silent{};       // since its watchdog answered
   bool passes = false;    // its own checks, as it said then
   bool refuses = false;   // its address lives, and no watchdog listens there
+  bool leads = false;
 };
 
 struct Neighbourhood {

@@ -101,7 +101,8 @@ std::optional<Fault> no_entries(const ServingState& state) {
   return Fault{.cause =
                    "it applies no writes of the leader. Unless it is receiving a snapshot, "
                    "check TCP port 8201 between the pods",
-               .needs_kill = false};
+               .needs_kill = false,
+               .is_behind = true};
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ struct Fault {
   bool confirmed = false;
   bool answers_reads = false;
   bool needs_kill = true;  // a leader would keep its lead with it
+  bool is_behind = false;  // it lacks writes of the leader
 };
 
 std::optional<Fault> find_fault(const ServingState& state);

@@ -111,6 +111,9 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
   if (contact.knock.collect(now) == kPassed) {
     contact.reached_at = now;
   }
+  if (const auto role = contact.role.collect(now)) {
+    contact.index = role->starts_with("leader") ? std::stoull(role->substr(role->find(' '))) : 0;
+  }
   for (Check* source : {&contact.lookup, &contact.marking}) {
     const std::string address = source->collect(now).value_or("");
     // While its watchdog answers, another address can only be an old one from a cache.
@@ -125,7 +128,8 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
           .unreachable = now - contact.reached_at,
           .silent = now - contact.heard_at,
           .passes = contact.passes,
-          .refuses = now - contact.refused_at < kTimeToLose};
+          .refuses = now - contact.refused_at < kTimeToLose,
+          .leads = contact.index != 0};
 }
 
 void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) const {
@@ -138,6 +142,15 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
   if (is_silent && !contact.address.empty()) {
     contact.knock.repeat(now, kBetweenKnocks, [&] {
       return std::string(server_answers(server_, contact.address) ? kPassed : "");
+    });
+  }
+  // Whatever blocks the datagrams often blocks Raft as well, because both have the same port.
+  if (is_silent && heard.unreachable < std::min<Elapsed>(heard.silent, kTimeToLose) &&
+      !site_.leads) {
+    contact.role.repeat(now, period_after(heard.silent), [&] {
+      Target other = server_;
+      other.host = contact.address;
+      return measure_role(other);
     });
   }
   if (gives_up(site_, heard) && knows_own_pod()) {
@@ -193,7 +206,7 @@ std::vector<std::string> Neighbours::addresses() const {
 std::uint64_t Neighbours::leader_index(Elapsed now) const {
   std::uint64_t index = 0;
   for (const auto& [name, contact] : contacts_) {
-    index = std::max(index, now - contact.heard_at < kTimeToLose ? contact.index : 0);
+    index = std::max(index, now - contact.reached_at < kTimeToLose ? contact.index : 0);
   }
   return index;
 }

@@ -43,10 +43,10 @@ class Neighbours {
     Elapsed reached_at{};  // ... or from its server
     Elapsed refused_at{};
     bool passes = false;
-    std::uint64_t index = 0;
+    std::uint64_t index = 0;  // only a leader has one
     std::string address{};
     Descriptor socket{};
-    Check lookup{}, knock{}, marking{};
+    Check lookup{}, knock{}, role{}, marking{};
   };
 
   void follow(const std::vector<Member>& members, Elapsed now);

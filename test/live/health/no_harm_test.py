@@ -149,9 +149,16 @@ class NoHarm(LiveStory):
             self.wait_message(f"UDP port 8201 from {self.followers[0]}")
         until("the report to end", lambda: self.vault.condition("Degraded")["status"] == "False")
 
+    def test_the_port_of_raft_and_the_datagrams_are_blocked(self):
+        self.create()
+        with self.dropping(self.followers[0], "-p", "udp"):
+            self.block_raft_of(self.followers[0])
+
     def test_only_the_port_of_raft_is_blocked(self):
         self.create()
-        cut = self.followers[0]
+        self.block_raft_of(self.followers[0])
+
+    def block_raft_of(self, cut):
         with Writer(self.vault) as writer:
             stays("every server in the Services", lambda: len(self.in_services()) == 3, 10, 0.5)
             with self.dropping(cut, "-p", "tcp", "--dport", "8201"):

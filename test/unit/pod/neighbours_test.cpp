@@ -67,6 +67,15 @@ TEST(Neighbours, TheLastServerOfAServiceStaysWhileItAnswersReads) {
   }
 }
 
+TEST(Neighbours, AServerThatIsBehindLeavesForALeaderWhoseDatagramsAreBlocked) {
+  const Fault behind{.cause = "it applies no writes", .answers_reads = true, .is_behind = true};
+  Neighbourhood site = follower({behind_firewall("c-1"), behind_firewall("c-2")});
+  EXPECT_FALSE(leaves_services(site, behind));
+  site.others.back().leads = true;
+  EXPECT_TRUE(leaves_services(site, behind));
+  EXPECT_FALSE(leaves_services(site, kStalledDisk));
+}
+
 TEST(Neighbours, SilenceIsReportedByTheLeaderOrByWhoeverIsLeftAlone) {
   EXPECT_EQ(silent_neighbours(leader({behind_firewall("c-1"), dead("c-2")})), "c-1 c-2");
   EXPECT_EQ(silent_neighbours(leader({well("c-1"), dead("c-2", seconds{10})})), "");
