@@ -37,7 +37,7 @@ struct Derived {
   /// The inputs with which these steps last had nothing to write.
   std::optional<status::WorkloadStatus> records_in_place;
   std::optional<std::pair<status::WorkloadStatus, bool>> claims_in_place;
-  std::optional<status::Facts> summary_in_place;
+  std::optional<std::pair<status::WorkloadStatus, status::Facts>> summary_in_place;
 };
 
 class PassCache {

@@ -376,13 +376,15 @@ async::Task<Next> step_status(Pass& pass) {
   pass.facts.shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
   pass.facts.problems = pass.problems.current();
-  const bool workload_stored = status::already_so(
-      pass.cluster.status, status::to_json(pass.workload), status::kWorkloadManager);
-  if (workload_stored && pass.derived().summary_in_place == pass.facts && pass.may_write()) {
+  if (const auto& in_place = pass.derived().summary_in_place;
+      in_place && in_place->first == pass.workload && in_place->second == pass.facts &&
+      pass.may_write()) {
     measure(pass, seen, pass.cluster.status);
     co_return Next::Continue;
   }
   pass.derived().summary_in_place.reset();
+  const bool workload_stored = status::already_so(
+      pass.cluster.status, status::to_json(pass.workload), status::kWorkloadManager);
   const kube::Object before = pass.cluster.status;
   kube::Object fields =
       status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
@@ -427,7 +429,7 @@ async::Task<Next> step_status(Pass& pass) {
   tell_transitions(pass, before, after);
   tell_notices(pass, before);
   if (workload_stored && written->resource_version == pass.cluster.resource_version) {
-    pass.derived().summary_in_place = pass.facts;
+    pass.derived().summary_in_place.emplace(pass.workload, pass.facts);
   }
   co_return Next::Continue;
 }

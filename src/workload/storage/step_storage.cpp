@@ -201,7 +201,11 @@ bool replaces_all_volumes(const api::Cluster& cluster) {
 }
 
 /// `asking`: the cluster whose spec.storage these servers have; `field`: what people call that.
-async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, std::string field) {
+/// `set` is not copied, because every pass comes here. It outlives the call.
+async::Task<void> keep_volumes(Pass& pass,
+                               const ServerSet& set,
+                               api::Cluster asking,
+                               std::string field) {
   const WallTime now = pass.services.clock.wall_now();
   const bool of_voters = set.name != api::read_set_name(pass.cluster);
   // These volumes are about to go. Expanding them, or reporting that they differ, helps nobody.
@@ -225,12 +229,11 @@ async::Task<void> keep_volumes(Pass& pass, ServerSet set, api::Cluster asking, s
     }
     StorageDecision decision =
         decide_storage(asking, claim, pod == set.pods.end() ? nullptr : &pod->second, now, field);
-    ClaimView changing = claim;
     if (decision.kind == StorageDecisionKind::Grow ||
         decision.kind == StorageDecisionKind::TakeBack) {
-      co_await resize(pass, std::move(changing), std::move(decision), field);
+      co_await resize(pass, claim, std::move(decision), field);
     } else if (decision.kind == StorageDecisionKind::MakeAnew && of_voters) {
-      co_await make_anew(pass, std::move(changing));  // read replicas begin anew in their own step
+      co_await make_anew(pass, claim);  // read replicas begin anew in their own step
     } else if (decision.kind == StorageDecisionKind::Remount && prerequisites_met(pass)) {
       co_await try_restart(pass, api::Action::Repair, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
@@ -250,10 +253,8 @@ async::Task<Next> step_storage(Pass& pass) {
   if (api::read_replicas(pass.cluster) > 0) {
     const bool own = !object_at(pass.cluster.spec, schema::kSpec.readReplicas.storage).empty();
     std::string field = own ? "spec.readReplicas.storage" : "spec.storage";
-    co_await keep_volumes(pass,
-                          servers::read_replica_set(pass.services.store, pass.cluster),
-                          api::as_read_replicas(pass.cluster),
-                          std::move(field));
+    const ServerSet set = servers::read_replica_set(pass.services.store, pass.cluster);
+    co_await keep_volumes(pass, set, api::as_read_replicas(pass.cluster), std::move(field));
   }
   co_return Next::Continue;
 }

@@ -31,7 +31,7 @@ class Field {
   friend const Field* parent_of(const Field& field);
 
   const Field* parent_;
-  const char* name_;
+  std::string_view name_;
 };
 
 /// A string, which may hold a time or a quantity.
