@@ -13,6 +13,8 @@ namespace baokeeper::pod {
 namespace {
 
 constexpr Elapsed kAtRest{4000};
+/// All writes wait for a leader that hangs, and the time until it is killed begins with a check.
+constexpr Elapsed kAtRestAsLeader{2000};
 constexpr std::chrono::seconds kSuspect{2};
 /// Each request leaves entries in the audit log. Files are watched without them, so there it is
 /// sent at once only when a file is suspect.
@@ -131,7 +133,7 @@ bool Readings::is_suspect(Elapsed now) const {
 
 void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election) {
   const bool suspect = is_suspect(now);
-  const Elapsed period = asked || suspect ? kInTrouble : kAtRest;
+  const Elapsed period = asked || suspect ? kInTrouble : leads_ ? kAtRestAsLeader : kAtRest;
   for (Place& place : places_) {
     // A pipe's reader may end when we close it, unless the server has it open, too.
     if (place.state.is_data) {
