@@ -104,7 +104,9 @@ volume-replacement:
   needsWorkers: true
   tests: [e2e/lifecycle/volumes_test.py, e2e/nodes/node_in_upgrades_test.py, live/raft/replace_test.py]
   serious: true
-  found: For some seconds there are four voters. If a node with two of them dies then, the quorum is lost.
+  found: >-
+    For some seconds there are four voters, and for some minutes if an old server loses its volume just then. If a node
+    with two of them dies in that time, the quorum is lost.
 blue-green:
   title: Blue-green upgrades
   page: operations/blue-green.md
@@ -115,7 +117,9 @@ blue-green:
   - e2e/blue_green/blue_green_rollback_test.py
   - e2e/nodes/node_in_upgrades_test.py
   serious: true
-  found: For some seconds there are four voters. If a node with two of them dies then, the quorum is lost.
+  found: >-
+    For some seconds there are four voters, and for some minutes if an old server loses its volume just then. If a node
+    with two of them dies in that time, the quorum is lost.
 rehearsal:
   title: Rehearsing an upgrade on a copy
   page: operations/rehearsal.md
