@@ -154,7 +154,11 @@ seal-change:
   level: beta
   needsWorkers: true
   tests: [e2e/security/seals_test.py, live/transit_changes_test.py]
-  found: In simulation, a server that joined anew during a change of the seal, and restarted then, stayed sealed.
+  serious: true
+  found: >-
+    Under chaos, the last server with the old seal won an election after the data was resealed, and nobody served until
+    its pod was deleted by hand. In simulation, a server that joined anew during a change of the seal, and restarted
+    then, stayed sealed.
 standby:
   title: A standby in another region
   page: operations/standby.md
