@@ -120,7 +120,7 @@ async::Task<ServerView> ask_server(async::Clock& clock, bao::Client& bao, bao::E
     view.answered = view.initialized = view.changes_seal = true;
     view.sealed = false;
     view.applied_index = between->applied_index;
-    view.leads_between_seals = between->is_self;
+    view.active = between->is_self;
     co_return view;
   }
   if (!health) {

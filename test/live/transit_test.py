@@ -5,6 +5,7 @@ import time
 from dev.stage.clients import api
 from dev.stage.clients.writer import Writer
 from dev.stage.services.key_store import STATIC, KeyStore, wait_sealed_with
+from dev.stage.waiting import until
 from test.live.live_story import LiveStory, main
 
 
@@ -49,6 +50,34 @@ class Transit(LiveStory):
             self.vault.change(unseal=STATIC)
             wait_sealed_with(self.vault, "")
         self.assertEqual(writer.lost(), [])
+
+    def test_a_server_with_only_the_old_seal_leads_after_the_data_has_moved(self):
+        """It serves, but fails every health check. The change has to go on all the same."""
+        self.keys.keep(self.keys.token)
+        self.vault.create(3).wait_running().wait_voters(3)
+        first, last = "vault-0", self.vault.pod(2)
+
+        def leads(wanted):
+            for name, server in self.vault.servers().items():
+                if (server.call("GET", "sys/leader")[1] or {}).get("is_self"):
+                    if name == wanted:
+                        return True
+                    server.call("PUT", "sys/step-down", token=self.vault.token())
+            return False
+
+        with Writer(self.vault) as writer:
+            self.vault.change(unseal=self.keys.unseal())
+            self.vault.wait_restarted(last)
+            self.vault.change(paused=True)
+            until("the server with both seals to lead", lambda: leads(last["metadata"]["name"]), 240, 6)
+            until("a server with the old seal to lead", lambda: leads(first), 240, 6)
+            leader = self.vault.servers()[first]
+            self.assertEqual(leader.health()[0], 500)
+            self.assertEqual(leader.call("PUT", "kv/kept", {"value": "yes"}, self.vault.token())[0], 204)
+            self.vault.change(paused=False)
+            wait_sealed_with(self.vault, "transit")
+        self.assertEqual(writer.lost(), [])
+        self.assertEqual(self.vault.read(self.vault.leader_endpoint(), "kept"), "yes")
 
     def test_while_the_key_is_away_servers_that_run_go_on(self):
         self.keys.keep(self.keys.token)

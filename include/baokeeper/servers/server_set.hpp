@@ -153,7 +153,7 @@ struct ServerView {
   bool answered = false;
   bool initialized = false;
   bool sealed = true;
-  bool active = false;  // health says active, and sys/leader that it is the leader itself
+  bool active = false;  // sys/leader says that it is the leader, and health does not deny it
   std::string version;
   std::string cluster_id;           // "" while sealed
   std::uint64_t applied_index = 0;  // its own
@@ -166,8 +166,7 @@ struct ServerView {
   /// A server follows when its applied index has passed it; Ready and 429 prove nothing for ten
   /// seconds after a pod was replaced. Any commit will do, so that one login serves every server.
   std::optional<std::uint64_t> commit_after_start;
-  bool changes_seal = false;  // opened with both seals, and none has led with the new one yet
-  bool leads_between_seals = false;  // only sys/leader says so, because health fails
+  bool changes_seal = false;  // health fails, because the data has another seal than it has
   bool lacks_setup = false;   // a standby that has not completed its setup, where it was asked
   std::string leader_host{};  // in Raft, of the leader that it has heard from last
 

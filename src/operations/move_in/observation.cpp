@@ -38,7 +38,7 @@ std::optional<Leader> leader_in(const Observation& seen) {
   }
   for (std::size_t index = 0; index < seen.old.size(); ++index) {
     const ServerView& server = seen.old[index].server;
-    if (server.answered && (server.active || server.leads_between_seals)) {
+    if (server.answered && server.active) {
       leaders.push_back({false, static_cast<int>(index)});
     }
   }

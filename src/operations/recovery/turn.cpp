@@ -61,7 +61,7 @@ async::Task<void> RecoveryTurn::ask(servers::ServerSet set, bool serves) {
   std::optional<bao::Endpoint> leader;
   for (const auto& [ordinal, server] : set.servers) {
     const servers::PodView& pod = set.pods.at(ordinal);
-    if (server.active || server.leads_between_seals) {
+    if (server.active) {
       seen_.leader = pod.name;
       leader = endpoints.at(ordinal);
     } else if (!server.answered && pod.ready && pod.labelled_active && seen_.obstacle.empty()) {

@@ -233,12 +233,13 @@ static bool migrates(const Server& server) {
 }
 
 /// Between the recovery keys and the first leader with the new seal a server says nothing of
-/// itself.
+/// itself. Nor does one that leads afterwards with only the old seal.
 static bool is_between_seals(const Server& server) {
   const std::string& held = server.data().seal_type;
   const std::string& own = server.config.seal_type;
   return server.unsealed && held != own &&
-         (!server.config.disabled_seal.empty() || held == kShamir || own == kShamir);
+         (!server.config.disabled_seal.empty() || held == kShamir || own == kShamir ||
+          Fleet::is_active(server));
 }
 
 /// How many recovery keys it takes: none before there are any, one until people make new ones.
