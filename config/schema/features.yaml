@@ -105,8 +105,7 @@ volume-replacement:
   tests: [e2e/lifecycle/volumes_test.py, e2e/nodes/node_in_upgrades_test.py, live/raft/replace_test.py]
   serious: true
   found: >-
-    For some seconds there are four voters, and for some minutes if an old server loses its volume just then. If a node
-    with two of them dies in that time, the quorum is lost.
+    For some seconds there are four voters. If a node with two of them dies in that time, the quorum is lost.
 blue-green:
   title: Blue-green upgrades
   page: operations/blue-green.md
@@ -118,8 +117,7 @@ blue-green:
   - e2e/nodes/node_in_upgrades_test.py
   serious: true
   found: >-
-    For some seconds there are four voters, and for some minutes if an old server loses its volume just then. If a node
-    with two of them dies in that time, the quorum is lost.
+    For some seconds there are four voters. If a node with two of them dies in that time, the quorum is lost.
 rehearsal:
   title: Rehearsing an upgrade on a copy
   page: operations/rehearsal.md
@@ -154,11 +152,7 @@ seal-change:
   level: beta
   needsWorkers: true
   tests: [e2e/security/seals_test.py, live/transit_changes_test.py]
-  serious: true
-  found: >-
-    Under chaos, the last server with the old seal won an election after the data was resealed, and nobody served until
-    its pod was deleted by hand. In simulation, a server that joined anew during a change of the seal, and restarted
-    then, stayed sealed.
+  found: In simulation, a server that joined anew during a change of the seal, and restarted then, stayed sealed.
 standby:
   title: A standby in another region
   page: operations/standby.md

@@ -46,7 +46,7 @@ BOOST_DEFINE_ENUM_CLASS(
     FinishSnapshot,    // the report of seen.snapshot is right
     FailSnapshot,      // `reason`, `message`
     BeginJob,          // `action`: one attempt more; its number is in the Job's name
-    FinishJob,         // what it was for is seen to be so
+    FinishJob,         // it has succeeded; another follows if its work is undone
     FailJob,           // `message`; `permanent` where more attempts are of no use
     Synced,            // every Green server is caught up
     Unsynced,          // one is not any more

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::operations::blue_green {
 namespace {
 
@@ -134,6 +136,31 @@ Step before_job(const BlueGreenStatus& status, const Observation& seen, const Tr
   return missing_commit(Mesh(status, seen)).value_or(wait(trouble));
 }
 
+/// What a Job has done can be undone at once, by a server that joins again or by a person. That is
+/// no failure, and the votes are unsettled meanwhile, so the next Job follows soon. The pause grows
+/// with each Job of the upgrade. Once it reaches a Job's time, the Jobs count as failed.
+Step after_success(const BlueGreenStatus& status, const Observation& seen, WallTime since) {
+  constexpr std::chrono::seconds kPausePerJob{10};
+  const PhaseRow& row = row_of(*status.phase);
+  const std::chrono::seconds pause = std::min(kPausePerJob * status.job_attempt, row.job_time);
+  const std::string_view what = api::to_string(*status.job);
+  if (is_job_done(status, seen) || (seen.now >= since + pause && pause < row.job_time)) {
+    return note(Note::FinishJob);
+  }
+  if (seen.now >= since + pause) {
+    return job_failed(
+        fmt::format("Job {} says that it succeeded, and the leader's configuration does not show "
+                    "it.",
+                    what),
+        false);
+  }
+  Step step =
+      wait(row.reason,
+           fmt::format("Job {} has ended; the leader's configuration does not show it yet.", what));
+  step.until = since + pause;
+  return step;
+}
+
 }  // namespace
 
 std::optional<Trouble> job_trouble(const Record& record, const Observation& seen) {
@@ -252,25 +279,13 @@ Step decide_job(const Record& record, const Observation& seen) {
                                            : "";
     return step;
   }
-  if (seen.job->state == JobView::State::Succeeded && is_job_done(status, seen)) {
-    return note(Note::FinishJob);
+  if (seen.job->state == JobView::State::Succeeded) {
+    return after_success(status, seen, since);
   }
   if (!overdue) {
-    Step step =
-        wait(row.reason,
-             seen.job->state == JobView::State::Succeeded
-                 ? fmt::format("Job {} has ended; the leader's configuration does not show it yet.",
-                               what)
-                 : fmt::format("Job {} runs. {}", what, seen.job->message));
+    Step step = wait(row.reason, fmt::format("Job {} runs. {}", what, seen.job->message));
     step.until = since + row.job_time;
     return step;
-  }
-  if (seen.job->state == JobView::State::Succeeded) {
-    return job_failed(
-        fmt::format("Job {} says that it succeeded, and the leader's configuration does not show "
-                    "it.",
-                    what),
-        false);
   }
   return stop_job(row, fmt::format("Job {} took too long: {}", what, seen.job->message));
 }

@@ -198,7 +198,14 @@ TEST(Jobs, AreBelievedOnlyWhereTheConfigurationShowsIt) {
   seen.job = ended(JobView::State::Succeeded);
   EXPECT_EQ(decide(record, seen).kind, Step::Kind::Wait);
   const auto late = later(seen, minutes(3));
-  EXPECT_TRUE(is(decide(record, late), Note::FailJob));
+  const auto repeated = after(record, decide(record, late), late);
+  EXPECT_EQ(repeated.blue_green->phase, Promoting);
+  EXPECT_EQ(repeated.blue_green->job_failures, 0);
+  EXPECT_TRUE(is(decide(repeated, beside()), Note::BeginJob));
+  auto many = record;
+  many.blue_green->job_attempt = 12;
+  EXPECT_EQ(decide(many, later(seen, minutes(1))).kind, Step::Kind::Wait);
+  EXPECT_TRUE(is(decide(many, late), Note::FailJob));
   vote(seen, Side::Green, true);
   EXPECT_TRUE(is(decide(record, seen), Note::FinishJob));
   // A wish of autopilot's to take the vote back is no vote.
