@@ -377,9 +377,11 @@ Step decide_pods(const Record& record, const Observation& seen) {
   }
   // The StatefulSet controller does not always replace a pod that never became Ready. From 1.37 on
   // it also keeps a Ready one while another is not, which an upgrade in a hurry does not wait for.
-  const bool held_back =
-      pod != seen.pods.end() && !pod->second.deleting && must_hurry(record, seen) &&
-      std::ranges::any_of(seen.pods, [](const auto& entry) { return !entry.second.ready; });
+  // And it goes by the revision alone, which a pod keeps when only its image was taken back.
+  const auto is_unready = [](const auto& entry) { return !entry.second.ready; };
+  const bool held_back = pod != seen.pods.end() && !pod->second.deleting &&
+                         (pod->second.revision == set->update_revision ||
+                          (must_hurry(record, seen) && std::ranges::any_of(seen.pods, is_unready)));
   if (pod != seen.pods.end() && (is_broken(seen, target) || held_back) &&
       !contains(upgrade.replaced_pods, target)) {
     return act_on(Act::DeletePod, target, fmt::format("{}{}", name, words_of(pod->second)));
