@@ -72,7 +72,8 @@ rolling-upgrade:
   tests: [e2e/upgrade/upgrade_test.py, e2e/upgrade/upgrade_disturbed_test.py, e2e/nodes/node_in_upgrades_test.py]
   found: >-
     An upgrade waits for a dead node. Where it replaces pods, a StatefulSet controller that was away restarts the next server
-    when it is back, without a new check of the quorum.
+    when it is back, without a new check of the quorum. Settings that are corrected after a stop with ServerCannotLead
+    also reach the upgraded servers without that check, each when the one before is Ready.
   never: An upgrade from OpenBao 2.4 or 2.5
 backup:
   title: Backups to a store that speaks S3
