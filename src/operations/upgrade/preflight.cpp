@@ -178,6 +178,21 @@ static Reason reason_of(const CheckRow& row, CheckVerdict verdict) {
   return verdict == CheckVerdict::Unknown && !row.transient ? "PreflightFailed" : row.reason;
 }
 
+bool are_pods_back(const Reason& reason,
+                   const std::vector<api::UpgradeCheck>& checks,
+                   const servers::ServerSet& set,
+                   int replicas) {
+  const auto before = std::ranges::find(checks, "PodsReady", &api::UpgradeCheck::name);
+  if (reason != "ClusterNotReady" || before == checks.end() ||
+      before->verdict != api::CheckVerdict::Refused) {
+    return false;
+  }
+  Checked now;
+  static_cast<servers::ServerSet&>(now) = set;
+  now.replicas = replicas;
+  return check_pods_ready(now).verdict == api::CheckVerdict::Passed;
+}
+
 bool is_midway(const Record& record) {
   return record.upgrade && record.release &&
          (record.release->version != record.upgrade->from_version ||

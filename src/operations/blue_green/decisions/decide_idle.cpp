@@ -1,4 +1,5 @@
 // No upgrade is under way: whether one begins, and what is left of the last one.
+#include "../../upgrade/preflight.hpp"
 #include "../mesh.hpp"
 #include "../volumes/decide.hpp"
 #include "decide.hpp"
@@ -151,6 +152,10 @@ Step decide_idle(const Record& record, const Observation& seen) {
   // Green would get the volumes that a replacement has failed to bring.
   if (!wanted || seen.volumes_edited) {
     return idle();
+  }
+  if (failed && upgrade::are_pods_back(
+                    failed->reason, record.blue_green->checks, seen.blue, seen.wish.replicas)) {
+    return note(Note::Retry, upgrade::kPodsAreBack);
   }
   if (failed) {
     return wait(
