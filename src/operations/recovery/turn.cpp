@@ -155,7 +155,10 @@ async::Task<Outcome> RecoveryTurn::delete_targets() {
         servers::vouch<servers::Ground::Disposed>(servers::Change::Retire, target.ref.key.name)
             .server();
     const auto gone = co_await remove_if_there(services_, target.ref, std::move(options));
-    if (!gone && !gone.is(ErrorKind::Conflict)) {
+    if (gone.is(ErrorKind::Conflict)) {
+      break;  // something of its name is still there, and a StatefulSet would make its pods again
+    }
+    if (!gone) {
       co_return outcome_of(gone.error());
     }
   }
