@@ -88,7 +88,7 @@ async::Task<Next> step_green(Pass& pass) {
     desired = resources::render_revision(inputs);
   }
   for (auto& object : desired) {
-    const NeededWrite needed = needed_write(pass, object);
+    const NeededWrite needed = needed_write(pass, object, live);
     if (needed == NeededWrite::None) {
       continue;
     }

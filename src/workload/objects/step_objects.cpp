@@ -300,7 +300,7 @@ async::Task<Next> step_objects(Pass& pass) {
     if (is_for_clients(pass.cluster, object.ref)) {
       for_clients.emplace(object.ref, object.hash);
     }
-    const NeededWrite needed = needed_write(pass, object);
+    const NeededWrite needed = needed_write(pass, object, live);
     const bool early = object.ref.resource == kube::kStatefulSets &&
                        (!api::may_have_servers(pass.cluster) || !may_initialize);
     if (early) {

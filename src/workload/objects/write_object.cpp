@@ -331,4 +331,15 @@ NeededWrite needed_write(Pass& pass, const resources::Desired& desired) {
   return NeededWrite::Apply;
 }
 
+NeededWrite needed_write(Pass& pass, const resources::Desired& desired, const LiveSet& live) {
+  const NeededWrite needed = needed_write(pass, desired);
+  if (desired.ref.resource != kube::kStatefulSets || needed == NeededWrite::None) {
+    return needed;
+  }
+  const auto* now = pass.services.store.find(desired.ref.resource, desired.ref.key);
+  const bool same = now == nullptr ? !live.view : live.view && live.view->uid == now->uid();
+  pass.outdated = pass.outdated || !same;
+  return same ? needed : NeededWrite::None;
+}
+
 }  // namespace baokeeper::workload

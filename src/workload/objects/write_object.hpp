@@ -21,6 +21,10 @@ enum class NeededWrite { None, Create, Apply, Foreign };
 /// Compares with what the store shows. What is being deleted needs none: its end starts the next
 /// pass.
 NeededWrite needed_write(Pass& pass, const resources::Desired& desired);
+/// The same of an object that was rendered with the StatefulSet `live`, from which a StatefulSet
+/// keeps its claim templates, replicas and partition. If the store shows another one by now, or
+/// none, nothing is written and the pass renders again.
+NeededWrite needed_write(Pass& pass, const resources::Desired& desired, const LiveSet& live);
 
 /// Applies it, or notes that somebody else's is in the way. REQUIRES: needed_write() said `how`.
 async::Task<void> write_object(Pass& pass, resources::Desired desired, NeededWrite how);

@@ -77,7 +77,7 @@ async::Task<ReadTemplate> write_read_replicas(Pass& pass, int replicas) {
   }
   bool in_place = live.view && live.view->status_is_current;
   for (auto& object : desired) {
-    const NeededWrite needed = needed_write(pass, object);
+    const NeededWrite needed = needed_write(pass, object, live);
     if (needed != NeededWrite::None && !pass.error) {
       in_place = in_place && object.ref.resource == kube::kPodDisruptionBudgets;
       co_await write_object(pass, std::move(object), needed);
