@@ -49,7 +49,7 @@ reasons:
     recovery: docs/recovery/upgrade-refused.md
     means: For two minutes a server was not Ready, unsealed, voting and following, or autopilot was unhealthy.
     do: >-
-      Repair the named server. If a pod was not Ready, the upgrade begins again by itself once all are; otherwise ask for a retry. If its
+      Repair the named server. The message says whether the upgrade then begins again by itself or needs a retry. If the server's
       image has left the registry, point `spec.image` at a copy: that server gets it at once, the others in turn.
   StorageNotReady:
     under: [Upgrading=False, Degraded=True]

@@ -412,7 +412,8 @@ bool Advice::follow_stopped_upgrade(const std::string& reason) {
   const kube::Object& status = kube::object_at(cluster, {"status"});
   const auto upgrading = desk_.condition(condition::kUpgrading);
   if (reason != upgrading.reason || !desk_.is_true(condition::kStalled) || reason == "Idle" ||
-      reason == "UpgradePending" || reason == "InProgress") {
+      reason == "UpgradePending" || reason == "InProgress" ||
+      upgrading.message.find("begins again by itself") != std::string::npos) {
     return false;
   }
   const auto& upgrade = kube::object_at(status, {"upgrade"});

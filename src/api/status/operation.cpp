@@ -3,6 +3,7 @@
 #include "../member_codec.hpp"
 #include "phase_members.hpp"
 
+#include "baokeeper/api/awaited_check.hpp"
 #include "baokeeper/api/status_tables.hpp"
 
 #include <algorithm>
@@ -38,6 +39,22 @@ std::string_view to_string(WayBack way_back) { return name_of(kWaysBack, way_bac
 
 bool retry_may_help(const Reason& reason) {
   return reason != "RevertRefused" && !reason.needs_other_version();
+}
+
+std::string_view awaited_check(const Reason& reason, const std::vector<UpgradeCheck>& checks) {
+  if (reason != "ClusterNotReady" && reason != "LeaderUnknown") {
+    return {};
+  }
+  // ServersFollow is not among them: it needs a commit, which a stopped upgrade does not make.
+  for (const std::string_view name :
+       {"PodsReady", "ServersHealthy", "OneLeader", "ServersVote", "AutopilotHealthy"}) {
+    const auto found = std::ranges::find(checks, name, &UpgradeCheck::name);
+    if (found != checks.end() &&
+        (found->verdict == CheckVerdict::Refused || found->verdict == CheckVerdict::Unknown)) {
+      return name;
+    }
+  }
+  return {};
 }
 
 void describe(MemberTable& table, OperationLock& lock) {

@@ -3,6 +3,7 @@
 #include "decisions/preflight.hpp"
 #include "mesh.hpp"
 
+#include "baokeeper/api/awaited_check.hpp"
 #include "baokeeper/api/backup.hpp"
 
 #include <algorithm>
@@ -42,7 +43,9 @@ Needs needs_of(const api::Cluster& cluster, const Record& record, WallTime now) 
   }
   const BlueGreenStatus& status = *record.blue_green;
   if (!is_active(status)) {
-    needs.servers = volumes_are_due(status, now);
+    const auto& failed = status.failed_target;
+    needs.servers = volumes_are_due(status, now) ||
+                    (failed && !api::awaited_check(failed->reason, status.checks).empty());
     return needs;
   }
   needs.servers = true;

@@ -215,10 +215,10 @@ Step decide_failed(const Record& record, const Observation& seen) {
     return stay;
   }
   // Another attempt is a new upgrade if no server was changed, and is refused as one would be.
-  const bool may_go_on =
-      are_pods_back(upgrade.failure->reason, upgrade.checks, seen, seen.wish.replicas);
+  const auto goes_on =
+      why_begin_again(upgrade.failure->reason, upgrade.checks, seen, seen, seen.wish.replicas);
   const bool asked_again =
-      may_go_on || !is_target(upgrade, seen.wish) || !pending_retry(record, seen).empty();
+      goes_on || !is_target(upgrade, seen.wish) || !pending_retry(record, seen).empty();
   if (asked_again && seen.blocker && seen.blocker->refused && is_untouched(record, seen)) {
     return clear_away(record, seen).value_or(note(Note::Abandon, -1, seen.blocker->message()));
   }
@@ -229,8 +229,8 @@ Step decide_failed(const Record& record, const Observation& seen) {
   if (!pending_retry(record, seen).empty()) {
     return cancel_snapshot(record).value_or(note(Note::Retry, -1, "A retry was asked for."));
   }
-  if (may_go_on) {
-    return note(Note::Retry, -1, kPodsAreBack);
+  if (goes_on) {
+    return note(Note::Retry, -1, *goes_on);
   }
   if (upgrade.failure->reason == kRevertRefused && !decide_overtaken(record, seen)) {
     return note(Note::Retry, -1, "spec asks for the target again.");

@@ -2,6 +2,8 @@
 
 #include "preflight_checks.hpp"
 
+#include "baokeeper/api/awaited_check.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -178,19 +180,24 @@ static Reason reason_of(const CheckRow& row, CheckVerdict verdict) {
   return verdict == CheckVerdict::Unknown && !row.transient ? "PreflightFailed" : row.reason;
 }
 
-bool are_pods_back(const Reason& reason,
-                   const std::vector<api::UpgradeCheck>& checks,
-                   const servers::ServerSet& set,
-                   int replicas) {
-  const auto before = std::ranges::find(checks, "PodsReady", &api::UpgradeCheck::name);
-  if (reason != "ClusterNotReady" || before == checks.end() ||
-      before->verdict != api::CheckVerdict::Refused) {
-    return false;
+std::optional<std::string> why_begin_again(const Reason& reason,
+                                           const std::vector<api::UpgradeCheck>& checks,
+                                           const servers::LedSet& set,
+                                           const BeforeStart& asked,
+                                           int replicas) {
+  const auto* row = std::ranges::find(kChecks, api::awaited_check(reason, checks), &CheckRow::name);
+  if (row == kChecks.end()) {
+    return std::nullopt;
   }
   Checked now;
-  static_cast<servers::ServerSet&>(now) = set;
+  static_cast<servers::LedSet&>(now) = set;
+  static_cast<BeforeStart&>(now) = asked;
+  now.autopilot = set.raft ? set.raft->autopilot : std::nullopt;
   now.replicas = replicas;
-  return check_pods_ready(now).verdict == api::CheckVerdict::Passed;
+  if (row->check(now).verdict != CheckVerdict::Passed) {
+    return std::nullopt;
+  }
+  return fmt::format("Check {} passes now, so all checks are repeated.", row->name);
 }
 
 bool is_midway(const Record& record) {

@@ -8,6 +8,7 @@
 
 #include "baokeeper/base/reason.hpp"
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
@@ -52,14 +53,13 @@ PreflightResult preflight(const Checked& seen, std::string_view shown_in);
 /// Of a rolling upgrade.
 PreflightResult preflight(const Record& record, const Observation& seen);
 
-/// Whether an upgrade that has stopped with `reason` and the results `checks` begins again by
-/// itself: a pod was not Ready, and now all `replicas` are. A drain or a reboot outlasts the
-/// checks' timeout, and leaves nothing for a person to decide.
-bool are_pods_back(const Reason& reason,
-                   const std::vector<api::UpgradeCheck>& checks,
-                   const servers::ServerSet& set,
-                   int replicas);
-inline constexpr const char* kPodsAreBack = "Every pod is Ready again, so the checks are repeated.";
+/// Why an upgrade that has stopped with `reason` and the results `checks` begins again by itself:
+/// the check that it waits for (api::awaited_check) passes now. Nothing: it stays stopped.
+std::optional<std::string> why_begin_again(const Reason& reason,
+                                           const std::vector<api::UpgradeCheck>& checks,
+                                           const servers::LedSet& set,
+                                           const BeforeStart& asked,
+                                           int replicas);
 
 /// True once the template of another version or image than at the start was accepted, or a later
 /// version has led.

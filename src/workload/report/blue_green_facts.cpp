@@ -2,6 +2,7 @@
 
 #include "move_facts.hpp"
 
+#include "baokeeper/api/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/recovery_pages.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -139,18 +140,22 @@ status::Upgrade not_understood(const BlueGreenStatus& upgrade) {
   return facts;
 }
 
-/// Nothing is left of it, and it is not tried again by itself.
-status::Upgrade taken_back(const api::Cluster& cluster, const api::FailedTarget& target) {
+/// Nothing is left of it. `checks` are those of its last Preflight.
+status::Upgrade taken_back(const api::Cluster& cluster,
+                           const api::FailedTarget& target,
+                           const std::vector<api::UpgradeCheck>& checks) {
   const bool asked_for = target.reason == "RollbackRequested";
   status::Upgrade facts;
   facts.state = asked_for ? State::TakenBack : State::Failed;
   facts.reason = target.reason;
   facts.degraded_reason = asked_for ? Reason() : target.reason;
-  const std::string again =
-      api::retry_may_help(target.reason)
-          ? fmt::format("To try again: {}. Or set spec.version and spec.image to another target. ",
-                        asking_for(cluster, "retry"))
-          : std::string();
+  std::string again;
+  if (const auto check = api::awaited_check(target.reason, checks); !check.empty()) {
+    again = fmt::format("It begins again by itself when check {} passes. ", check);
+  } else if (api::retry_may_help(target.reason)) {
+    again = fmt::format("To try again: {}. Or set spec.version and spec.image to another target. ",
+                        asking_for(cluster, "retry"));
+  }
   facts.message = fmt::format("The upgrade to {} {}. {} {}{}",
                               target.version,
                               target.revision.empty() ? "did not start, and nothing changed"
@@ -187,7 +192,7 @@ std::optional<status::Upgrade> blue_green_facts(const api::Cluster& cluster,
   const api::Release wanted = api::wanted_release(cluster, repository);
   const bool still_wanted =
       failed && failed->version == wanted.version && failed->image == wanted.image;
-  return still_wanted ? std::optional(taken_back(cluster, *failed)) : std::nullopt;
+  return still_wanted ? std::optional(taken_back(cluster, *failed, upgrade->checks)) : std::nullopt;
 }
 
 }  // namespace baokeeper::workload

@@ -2,6 +2,7 @@
 
 #include "blue_green_facts.hpp"
 
+#include "baokeeper/api/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/returning.hpp"
@@ -40,13 +41,12 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
   if (progress.failure) {
     upgrade.state = State::Failed;
     upgrade.reason = upgrade.degraded_reason = progress.failure->reason;
-    upgrade.message =
-        fmt::format("The upgrade {} stopped: {}{}",
-                    way,
-                    progress.failure->message,
-                    api::retry_may_help(progress.failure->reason)
-                        ? " To try again, set spec.upgrade.requests.retry to a new value."
-                        : "");
+    upgrade.message = fmt::format("The upgrade {} stopped: {}", way, progress.failure->message);
+    if (const auto check = api::awaited_check(upgrade.reason, progress.checks); !check.empty()) {
+      upgrade.message += fmt::format(" It begins again by itself when check {} passes.", check);
+    } else if (api::retry_may_help(upgrade.reason)) {
+      upgrade.message += " To try again, set spec.upgrade.requests.retry to a new value.";
+    }
     return upgrade;
   }
   const auto lock = lock_in_the_way(cluster);

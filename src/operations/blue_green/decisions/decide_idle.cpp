@@ -153,11 +153,12 @@ Step decide_idle(const Record& record, const Observation& seen) {
   if (!wanted || seen.volumes_edited) {
     return idle();
   }
-  if (failed && upgrade::are_pods_back(
-                    failed->reason, record.blue_green->checks, seen.blue, seen.wish.replicas)) {
-    return note(Note::Retry, upgrade::kPodsAreBack);
-  }
   if (failed) {
+    const servers::LedSet blue{seen.blue, seen.raft};
+    if (const auto why = upgrade::why_begin_again(
+            failed->reason, record.blue_green->checks, blue, seen, seen.wish.replicas)) {
+      return note(Note::Retry, *why);
+    }
     return wait(
         failed->reason,
         fmt::format(
