@@ -3,7 +3,7 @@
 #include "../member_codec.hpp"
 #include "phase_members.hpp"
 
-#include "baokeeper/api/awaited_check.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/status_tables.hpp"
 
 #include <algorithm>

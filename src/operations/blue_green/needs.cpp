@@ -3,7 +3,7 @@
 #include "decisions/preflight.hpp"
 #include "mesh.hpp"
 
-#include "baokeeper/api/awaited_check.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/backup.hpp"
 
 #include <algorithm>

@@ -2,7 +2,7 @@
 
 #include "preflight_checks.hpp"
 
-#include "baokeeper/api/awaited_check.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 
 #include <fmt/format.h>
 

@@ -2,7 +2,7 @@
 
 #include "move_facts.hpp"
 
-#include "baokeeper/api/awaited_check.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/recovery_pages.hpp"
 #include "baokeeper/base/manual.hpp"

@@ -2,7 +2,7 @@
 
 #include "blue_green_facts.hpp"
 
-#include "baokeeper/api/awaited_check.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/returning.hpp"
