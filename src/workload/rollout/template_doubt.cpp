@@ -125,7 +125,8 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
     if (ordinal == next || waits || !has_newest(seen, pod) || is_proven(seen, pod)) {
       continue;
     }
-    if (has_crashed(pod)) {
+    const bool ended_once = pod.last_exit && pod.restarts <= 1 && may_be_accident(pod);
+    if (has_crashed(pod) && !ended_once) {
       return wait_for_template(
           kTemplateFails,
           fmt::format("{} crashes with the changed template, so no other server gets it. "

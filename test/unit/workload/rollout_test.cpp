@@ -254,7 +254,7 @@ Observation crashed() {
   PodView& first = seen.pods.at(2);
   first.revision = "r2";
   first.ready = false;
-  first.restarts = 1;
+  first.restarts = 2;
   first.last_exit = 137;
   PodView& other = seen.pods.at(0);
   other.ready = false;
@@ -357,6 +357,21 @@ TEST(Rollout, EachCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
   EXPECT_EQ(decide_rollout(seen).reason, "CrashedLately") << "the KMS was away, and is back";
   killed.ended_by_node = true;
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "the kubelet restarted";
+}
+
+TEST(Rollout, OneEndOfAServerThatIsNotBackYetIsNotBlamedOnTheTemplate) {
+  Observation seen = all_but_the_last();
+  PodView& killed = seen.pods.at(2);
+  killed.ready = false;
+  killed.last_exit = 137;
+  killed.restarts = 1;
+  EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::Wait);
+  EXPECT_EQ(decide_rollout(seen).reason, "ServerNotBack");
+  killed.end_reason = "OOMKilled";
+  EXPECT_EQ(decide_rollout(seen).reason, "TemplateFails");
+  killed.end_reason = {};
+  killed.restarts = 2;
+  EXPECT_EQ(decide_rollout(seen).reason, "TemplateFails");
 }
 
 /// Server `ordinal` was started with a configuration that nobody wanted.
