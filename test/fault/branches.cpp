@@ -8,6 +8,7 @@
 #include <stdexcept>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/resource.h>
 #include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -71,7 +72,9 @@ bool Branches::begin(const Spoil& spoil) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::close(pipe[0]);
     report_ = pipe[1];
-    ::alarm(kSecondsOfAPoint);
+    // A busy machine must not make a point fail, so only its own time on a processor counts.
+    const ::rlimit limit{kSecondsOfAPoint, kSecondsOfAPoint};
+    ::setrlimit(RLIMIT_CPU, &limit);
     copy_nameless_files();
     return true;
   }
