@@ -48,17 +48,21 @@ Result<Done> await_permission(const RenderOptions& options, const std::string& n
   }
   const bool empty = is_empty(options.data_directory);
   const bool told = std::filesystem::exists(told_file(options));
-  if (empty && !options.members.empty() && naming_in(options.members, name) == Naming::None) {
+  const auto waits = [&] {
+    return naming_in(options.members, name) == Naming::None && is_empty(options.data_directory);
+  };
+  if (empty && !options.members.empty() && waits()) {
     tell(options);
-    if (!told) {
+    const auto until = uptime() + options.report_again_after;
+    while (told && waits() && uptime() < until) {
+      std::this_thread::sleep_for(kLook);
+    }
+    if (!told || waits()) {
       std::ofstream(told_file(options)) << name;
       return make_error(ErrorKind::Conflict,
                         "the volume of " + name +
                             " is empty, and the operator has not said yet that the server may "
                             "start on it; it waits");
-    }
-    while (naming_in(options.members, name) == Naming::None && is_empty(options.data_directory)) {
-      std::this_thread::sleep_for(kLook);
     }
   }
   if (empty && !told) {

@@ -5,6 +5,7 @@
 
 #include "baokeeper/base/result.hpp"
 
+#include <chrono>
 #include <optional>
 #include <string>
 
@@ -21,6 +22,9 @@ struct RenderOptions {
   std::string report = "/dev/termination-log";  // see base/render_report.hpp
   std::string hosts_file =
       "/etc/hosts";  // where the kubelet writes the pod's address, should POD_IP be empty
+  /// After so long, a container that waits for its name ends and reports again. The kubelet may
+  /// have forgotten its last end, and restarts it without a pause once it has run for ten minutes.
+  std::chrono::milliseconds report_again_after = std::chrono::minutes{11};
 };
 
 struct PodFacts {

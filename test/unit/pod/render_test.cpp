@@ -158,6 +158,14 @@ TEST_F(PermissionTest, AnEmptyVolumeIsToldOnceAndThenWaitsForTheName) {
   EXPECT_TRUE(std::filesystem::exists(path("hold"))) << "its vote comes after its data";
 }
 
+TEST_F(PermissionTest, AServerThatWaitsLongEndsAgainBecauseTheKubeletMayHaveLostItsReport) {
+  refused();
+  std::filesystem::remove(path("report"));
+  options.report_again_after = {};
+  EXPECT_NE(refused().find("the volume of c-0 is empty"), std::string::npos);
+  EXPECT_EQ(read("report"), "EmptyVolume");
+}
+
 TEST_F(PermissionTest, AWaitingServerGoesWhenToldTo) {
   refused();
   std::filesystem::remove(path("report"));
