@@ -43,7 +43,9 @@ Condition degraded(const Facts& facts) {
   std::vector<api::Problem> problems = facts.problems;
   if (!facts.upgrade.degraded_reason.empty()) {
     // A spec that is refused was edited after the upgrade stopped: its words are the news.
-    const auto where = facts.refused ? problems.end() : problems.begin();
+    // An outage is more urgent than the upgrade.
+    const bool is_down = !problems.empty() && problems.front().reason == "QuorumLost";
+    const auto where = facts.refused || is_down ? problems.end() : problems.begin();
     problems.insert(where, {facts.upgrade.degraded_reason, facts.upgrade.message, true});
   }
   if (!problems.empty()) {
