@@ -38,10 +38,12 @@ std::string volumes_table(const RecoveryStatus& status) {
   std::string text = table(rows);
   for (const api::SurveyedVolume& volume : status.volumes) {
     if (!volume.message.empty()) {
-      text += paragraph("",
-                        printable(volume.server + " may have newer data, and was not read: " +
-                                  volume.message + "."),
-                        0);
+      text += paragraph(
+          "",
+          printable(volume.server +
+                    (volume.set_aside ? " was set aside earlier" : " may have newer data") +
+                    ", and was not read: " + volume.message + "."),
+          0);
     }
   }
   return text;

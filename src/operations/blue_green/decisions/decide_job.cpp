@@ -262,7 +262,8 @@ Step decide_job(const Record& record, const Observation& seen) {
   if (!seen.job) {
     if (overdue) {
       // Its creation may have been answered to nobody, and be seen by nobody yet.
-      return stop_job(row, fmt::format("Job {} could not be made in time.", what));
+      return stop_job(
+          row, fmt::format("Job {} is gone or could not be made, and its time is over.", what));
     }
     // Measured again: the world may have changed since the attempt was begun.
     if (const auto trouble = job_trouble(record, seen)) {
