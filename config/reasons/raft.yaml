@@ -77,7 +77,7 @@ reasons:
   ServerNotInCluster:
     under: [Degraded=True, Event]
     means: >-
-      A running server was removed from Raft, by hand or by autopilot, and serves stale reads. This is noticed within seven minutes of
+      A running server was removed from Raft, by hand or by autopilot, and has old data. This is noticed within seven minutes of
       the next write.
     do: Delete PVC `data-POD` and the pod; it rejoins empty.
   CheckingVotes:

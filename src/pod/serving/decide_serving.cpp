@@ -99,8 +99,8 @@ std::optional<Fault> no_entries(const ServingState& state) {
     return std::nullopt;
   }
   return Fault{.cause =
-                   "it applies no writes of the leader. Unless it is receiving a snapshot, "
-                   "check TCP port 8201 between the pods",
+                   "it applies no writes of the leader. Unless it is receiving a snapshot or was "
+                   "removed from Raft, check TCP port 8201 between the pods",
                .needs_kill = false,
                .is_behind = true};
 }

@@ -194,15 +194,6 @@ std::string Neighbours::way_to(const Member& member) const {
                                                                        : contact->second.address;
 }
 
-std::vector<std::string> Neighbours::addresses() const {
-  std::vector<std::string> known;
-  known.reserve(contacts_.size());
-  for (const auto& [name, contact] : contacts_) {
-    known.push_back(contact.address);
-  }
-  return known;
-}
-
 std::uint64_t Neighbours::leader_index(Elapsed now) const {
   std::uint64_t index = 0;
   for (const auto& [name, contact] : contacts_) {

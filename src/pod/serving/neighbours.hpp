@@ -27,8 +27,6 @@ class Neighbours {
   const Neighbourhood& site() const { return site_; }
   /// Its address where that is known, else its host name.
   std::string way_to(const Member& member) const;
-  /// Of the other members, as far as they are known.
-  std::vector<std::string> addresses() const;
   /// What the leader says that it has applied; 0 while no leader answers.
   std::uint64_t leader_index(Elapsed now) const;
   /// Somebody has just stopped answering, so who leads may be about to change.

@@ -118,9 +118,8 @@ PeerPort::News PeerPort::receive(std::string_view name, const PeerAnswer& own) c
                                              own.since_kill.value_or(Elapsed{-1}).count());
       ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
     } else if (text.starts_with(kGreeting) && text.substr(kGreeting.size()) == name) {
-      const bool is_member = std::ranges::count(own.members, text_of_address(from, length)) > 0;
       // Earlier releases send and read only the first byte.
-      const std::string answer = fmt::format("{:d}{}", own.passes, is_member ? own.index : 0);
+      const std::string answer = fmt::format("{:d}{}", own.passes, own.index);
       ::sendto(socket_.get(), answer.data(), answer.size(), 0, from, length);
     }
   }

@@ -22,8 +22,6 @@ struct PeerAnswer {
   std::optional<Elapsed> since_kill{};
   bool passes = false;      // could take the clients of another server
   std::uint64_t index = 0;  // that a leader has applied; 0 of any other server
-  /// The addresses that get the index. A server that was removed from Raft is behind on purpose.
-  std::vector<std::string> members{};
 };
 
 class PeerPort {

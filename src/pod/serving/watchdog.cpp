@@ -95,8 +95,7 @@ void Watchdog::answer_peers(Elapsed now) {
                                              .seal_fails = !notes_.seal_error().empty(),
                                              .since_kill = notes_.since_leader_killed(),
                                              .passes = passes,
-                                             .index = readings_.leads() ? readings_.index() : 0,
-                                             .members = neighbours_.addresses()});
+                                             .index = readings_.leads() ? readings_.index() : 0});
   asked_at_ = news.asked ? now : asked_at_;
   if (news.leader_killed) {
     notes_.note_other_leader_killed();

@@ -45,7 +45,9 @@ void report_leader(Pass& pass, const std::string& message) {
 }
 
 void report_pod(Pass& pass, const PodView& pod, bool leads) {
-  if (pod.lost_since || (pod.room == VolumeRoom::Full && pod.not_serving.ends_with(" is full"))) {
+  const bool removed = std::ranges::count(pass.memory.raft.votes.outsiders, pod.name) > 0;
+  if (removed || pod.lost_since ||
+      (pod.room == VolumeRoom::Full && pod.not_serving.ends_with(" is full"))) {
     return;  // other steps know more about these
   }
   const std::string start =

@@ -45,6 +45,16 @@ bool runs_server(const Observation& seen, int ordinal) {
          (pod->second.ready || pod->second.stale_cache);
 }
 
+/// Its server is unsealed, and its pod has taken it out of the Services. That happens to one that
+/// was removed from Raft, because it gets no writes.
+static bool has_left_services(const Observation& seen, int ordinal) {
+  const auto pod = seen.pods.find(ordinal);
+  const auto server = seen.servers.find(ordinal);
+  return pod != seen.pods.end() && !pod->second.deleting && !pod->second.labelled_leaving &&
+         !pod->second.not_serving.empty() && server != seen.servers.end() &&
+         server->second.answered && !server->second.sealed;
+}
+
 bool is_lasting(const Error& error) {
   return error.kind == ErrorKind::NotFound || error.kind == ErrorKind::Forbidden ||
          error.kind == ErrorKind::Invalid;
@@ -58,7 +68,11 @@ std::vector<Vote> votes_in(const Observation& seen, bool measured) {
     const servers::Peer* peer = servers::find_peer(seen.peers, member.name);
     Vote vote{.name = member.name, .role = role_of(seen, member.name), .in_raft = peer != nullptr};
     const bool should_vote = vote.role == Vote::Role::Voter;
-    vote.running = should_vote && runs_server(seen, *servers::ordinal_of(vote.name, seen.name));
+    if (should_vote) {
+      const int ordinal = *servers::ordinal_of(vote.name, seen.name);
+      vote.running =
+          runs_server(seen, ordinal) || (peer == nullptr && has_left_services(seen, ordinal));
+    }
     if (peer != nullptr) {
       vote.votes = peer->voter;
       vote.leads = peer->leader;

@@ -198,7 +198,7 @@ void report_wrong_votes(Pass& pass) {
     for (const std::string& name : memory.outsiders) {
       pass.problem(
           kNotInCluster,
-          fmt::format("{0} runs, but it was removed from Raft, so it answers reads with old "
+          fmt::format("{0} runs, but it was removed from Raft, so it has old "
                       "data. Delete PersistentVolumeClaim data-{0} and pod {0}: the server "
                       "comes back empty and joins again.",
                       name));

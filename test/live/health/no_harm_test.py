@@ -170,6 +170,23 @@ class NoHarm(LiveStory):
         self.assertEqual(writer.lost(), [])
         self.assertEqual(self.vault.identities(), self.before)
 
+    def test_a_server_is_removed_from_raft_and_does_not_learn_of_it(self):
+        self.create()
+        removed = self.followers[0]
+        with Writer(self.vault) as writer:
+            with self.dropping(removed, "-p", "tcp", "--dport", "8201"):
+                self.assertEqual(self.call("PUT", "sys/storage/raft/remove-peer", {"server_id": removed}), 204)
+                until("it to leave the Services", lambda: self.in_services() == set(self.before) - {removed}, 60)
+                self.vault.touch()
+                self.wait_message(f"Delete PersistentVolumeClaim data-{removed} and pod {removed}")
+                self.assertEqual(self.vault.condition("Degraded")["reason"], "ServerNotInCluster")
+                self.assertEqual(self.in_services(), set(self.before) - {removed})
+            api.delete("PersistentVolumeClaim", self.namespace, f"data-{removed}")
+            api.delete("Pod", self.namespace, removed)
+            self.vault.wait_voters(3)
+            self.wait_ready()
+        self.assertEqual(writer.lost(), [])
+
     def test_the_network_of_a_server_fails_under_a_living_kubelet(self):
         self.create()
         lost = self.followers[0]
