@@ -17,7 +17,9 @@ namespace {
 
 constexpr std::chrono::milliseconds kLook{200};
 
-/// Beside the hold file, on a volume that lives as long as the pod: it was told once.
+/// Beside the hold file, on a volume that lives as long as the pod: it was told once. It has
+/// words until the next run begins to wait, so a run after that one tells again: a node that has
+/// rebooted no longer shows how earlier runs ended.
 std::string told_file(const RenderOptions& options) { return options.hold_file + ".told"; }
 
 void tell(const RenderOptions& options) {
@@ -52,12 +54,15 @@ Result<Done> await_permission(const RenderOptions& options, const std::string& n
     return naming_in(options.members, name) == Naming::None && is_empty(options.data_directory);
   };
   if (empty && !options.members.empty() && waits()) {
+    const auto words = read_file(told_file(options));
+    const bool just_told = words && !words->empty();
+    std::ofstream(told_file(options)).flush();
     tell(options);
     const auto until = uptime() + options.report_again_after;
-    while (told && waits() && uptime() < until) {
+    while (just_told && waits() && uptime() < until) {
       std::this_thread::sleep_for(kLook);
     }
-    if (!told || waits()) {
+    if (!just_told || waits()) {
       std::ofstream(told_file(options)) << name;
       return make_error(ErrorKind::Conflict,
                         "the volume of " + name +

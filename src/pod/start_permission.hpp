@@ -20,7 +20,7 @@ Naming naming_in(const std::string& members_file, const std::string& name);
 
 /// Done: it may start, and is held (hold.hpp) unless it is new. Conflict: the volume is empty and
 /// nobody named it; the kubelet shows that and starts the program again, which then waits for the
-/// name. A later run gives Conflict only after RenderOptions::report_again_after.
+/// name. That run gives Conflict only after RenderOptions::report_again_after.
 Result<Done> await_permission(const RenderOptions& options, const std::string& name);
 
 /// For the server's own container, which is started by then: returns when it is the server's turn.

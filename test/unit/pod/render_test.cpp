@@ -173,6 +173,7 @@ TEST_F(PermissionTest, AWaitingServerGoesWhenToldTo) {
   ASSERT_TRUE(comes_true([&] { return std::filesystem::exists(path("report")); }));
   waiting.kill(SIGTERM);
   EXPECT_EQ(waiting.wait(), 128 + SIGTERM);
+  EXPECT_NE(refused().find("is empty"), std::string::npos) << "its node has rebooted";
 }
 
 TEST(RenderReport, WordsOfOtherProgramsProveNothing) {
