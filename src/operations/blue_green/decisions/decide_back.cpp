@@ -111,7 +111,8 @@ Step decide_rollback_cleanup(const Record& record, const Observation& seen) {
     return begin_job(record, seen);
   }
   if (!removes && !mesh.votes_exactly(Side::Blue)) {
-    return wait("VotersNotSettled", mesh.vote_trouble(Side::Blue));
+    // Whether a majority of Blue can stand alone shows only after a commit.
+    return missing_commit(mesh).value_or(wait("VotersNotSettled", mesh.vote_trouble(Side::Blue)));
   }
   return remove_green(status, seen);
 }
