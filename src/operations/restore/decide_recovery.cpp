@@ -32,6 +32,9 @@ Step decide_sealed(const Observation& seen, const Server& server, bool restarts)
 /// Only after the hold is over, because the workload pass promotes and lets servers join.
 Step decide_membership(const Observation& seen) {
   for (const auto& server : seen.servers) {
+    if (server.is_surplus) {
+      continue;  // nobody promotes it, and it leaves only when the restore has ended
+    }
     const servers::Peer* peer = servers::find_peer(seen.peers, server.name);
     if (peer == nullptr && !seen.peers.empty()) {
       return report("MembershipChanged",

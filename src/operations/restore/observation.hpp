@@ -30,6 +30,7 @@ struct Server : servers::PodView, servers::ServerView {
   std::string stateful_set_uid;
   std::chrono::seconds sealed_for{0};   // as far as this process has seen
   std::chrono::seconds serving_for{0};  // likewise
+  bool is_surplus = false;              // spec.replicas no longer asks for it
 
   bool is_there() const { return running && !deleting && answered; }
   bool is_lost() const { return servers::lacks_node(*this) && !answered; }

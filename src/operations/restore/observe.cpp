@@ -296,6 +296,7 @@ void observe_servers(const kube::Store& store,
   for (int ordinal = 0; ordinal < replicas; ++ordinal) {
     Server server;
     server.name = api::pod_name(cluster, ordinal);
+    server.is_surplus = ordinal >= api::serving_colour(cluster).replicas;
     const auto pod = pods.find(ordinal);
     if (pod != pods.end()) {
       static_cast<servers::PodView&>(server) = pod->second;
