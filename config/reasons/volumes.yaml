@@ -22,8 +22,8 @@ reasons:
     do: Remove the cause and ask again, or take the edit back.
   DataDoesNotFit:
     under: [ReplacingVolumes=False]
-    means: The data needs more than `spec.storage.size`.
-    do: Set at least the size in the message.
+    means: The data needs more than `spec.storage.size`. A blue-green upgrade is rolled back with this reason when a new volume fills up.
+    do: Set at least the size in the message. For an upgrade, then ask for a retry.
   MeasuringFailed:
     under: [ReplacingVolumes=False]
     means: The size of the data could not be read from the leader.

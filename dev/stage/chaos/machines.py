@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 
 from dev.stage import CLUSTER_DIR, workers
 from dev.stage.cases.chaos import OUTAGES, SHORT_OR_LONG_SECONDS, Faults, patiently
-from dev.stage.clients import hanging
+from dev.stage.clients import api, hanging
 from dev.stage.clients.cluster import Cluster
 from dev.stage.more_nodes import Node
 
@@ -96,6 +96,8 @@ class MachineFaults(Faults):
 
     def disk_fills(self, cluster: Cluster) -> None:
         """Room that the server gives back is taken too."""
+        if api.at(cluster.status(), "blueGreen", "phase", default="Idle") != "Idle":
+            raise LookupError("a full volume of Green ends a blue-green upgrade, on purpose")
         with self._disk(cluster) as disk:
             try:
                 for _ in range(self._lasts(SHORT_OR_LONG_SECONDS)):
