@@ -88,7 +88,9 @@ restore:
   level: stable
   needsWorkers: true
   tests: [e2e/restore/restore_test.py, e2e/repair/chaos_test.py, e2e/nodes/node_in_jobs_test.py]
-  found: A restore fails if its node is drained, and does not check that the servers' volumes have room.
+  found: >-
+    A restore fails if its node is drained, and does not check that the servers' volumes have room. After `Resume` it can restart a
+    server during an election.
 
 scaling:
   title: Changing the number of servers, or the size of volumes
@@ -119,6 +121,7 @@ blue-green:
   serious: true
   found: >-
     For some seconds there are four voters. If a node with two of them dies in that time, the quorum is lost.
+    If the API server's signing key changes while a login of the operator hangs, the upgrade stops and needs a retry.
 rehearsal:
   title: Rehearsing an upgrade on a copy
   page: operations/rehearsal.md
@@ -133,6 +136,7 @@ copies:
   level: beta
   needsWorkers: true
   tests: [e2e/restore/drill_test.py, e2e/restore/isolation_test.py, e2e/restore/one_secret_test.py]
+  found: A test whose new cluster loses its node and its local volume waits for its whole hour.
   never: A cloud's seal
 from-a-bucket:
   title: A cluster from its bucket
@@ -250,7 +254,9 @@ velero:
   page: operations/return.md
   level: beta
   tests: [live/renamed_test.py]
-  found: In simulation, the operator deleted restored PVCs that still waited for their volumes. That is mended.
+  found: >-
+    In simulation, the operator deleted restored PVCs that still waited for their volumes. That is mended. After two restores around
+    an upgrade with changed settings, simulated servers started only when their pods were deleted.
   never: Velero itself
 move-in:
   title: Moving in from OpenBao servers with Raft
