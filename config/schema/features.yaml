@@ -255,8 +255,8 @@ velero:
   level: beta
   tests: [live/renamed_test.py]
   found: >-
-    In simulation, the operator deleted restored PVCs that still waited for their volumes. That is mended. After two restores around
-    an upgrade with changed settings, simulated servers started only when their pods were deleted.
+    In simulation, the operator deleted restored PVCs that still waited for their volumes, and an upgrade left restored pods without
+    their ConfigMap. Both are mended.
   never: Velero itself
 move-in:
   title: Moving in from OpenBao servers with Raft

@@ -63,6 +63,19 @@ const PodView* one_with_rewritten_image(const api::UpgradeStatus& upgrade,
   return nullptr;
 }
 
+/// Only the StatefulSet's two revisions are compared. One that a backup tool has restored takes its
+/// newest revision for the current one, whatever its pods have.
+const PodView* one_with_third_revision(const api::UpgradeStatus& upgrade, const Observation& seen) {
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (same_image(pod.image, upgrade.from_image) &&
+        pod.revision != seen.stateful_set->current_revision &&
+        pod.revision != seen.stateful_set->update_revision) {
+      return &pod;
+    }
+  }
+  return nullptr;
+}
+
 /// Gives a server its new image before its turn, where it cannot get the old one any more and
 /// nothing but the image changes: it would wait for the upgrade, and the upgrade for it.
 std::optional<Step> mend_image(const Record& record, const Observation& seen) {
@@ -240,6 +253,9 @@ Step decide_accept_template(const Record& record, const Observation& seen) {
                                pod->name,
                                pod->image,
                                upgrade.from_image);
+  } else if (const PodView* other = one_with_third_revision(upgrade, seen)) {
+    step.mode = UpgradeMode::Replace;
+    step.message = fmt::format("{} has an earlier template than its StatefulSet.", other->name);
   } else {
     step.mode = UpgradeMode::InPlace;
   }
