@@ -70,8 +70,7 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   if (!view.operations.empty() && view.operations.front().stopped) {
     const Operation& first = view.operations.front();
     const auto problem = text_at(cluster, schema::kOpenBaoCluster.status.workload.lastError.reason);
-    const bool is_down = problem == "QuorumLost" && first.kind == "upgrade";
-    return (first.can_wait || is_down) && !problem.empty()
+    return (first.can_wait || stop_to_blame(view) == nullptr) && !problem.empty()
                ? "first do what " + harmless(problem) + " says above.\nlater, " + first.next
                : first.next;
   }

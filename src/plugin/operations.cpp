@@ -4,6 +4,7 @@
 #include "view.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
+#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/base/manual.hpp"
 
 #include <algorithm>
@@ -21,6 +22,17 @@ std::string text(std::string_view words) { return harmless(words); }
 /// The two ways to go on after a stop that a person can mend.
 std::string retry_words(std::string_view name, const std::string& flags) {
   return "put right why it stopped, then: " + command_for("upgrade retry", name, flags);
+}
+
+/// What to do about a stop at the first checks that ends by itself; nothing for any other stop.
+std::optional<std::string> without_retry(const Reason& reason,
+                                         const std::vector<api::UpgradeCheck>& checks) {
+  const std::string check(api::awaited_check(reason, checks));
+  if (check.empty()) {
+    return std::nullopt;
+  }
+  return "get the servers healthy; the upgrade begins again by itself when check " + check +
+         " passes";
 }
 
 void set_failure(Operation& operation, const api::UpgradeFailure& failure) {
@@ -63,7 +75,8 @@ Operation rolling(const ClusterStatus& cluster, std::string_view name, const std
       made.next = "stay with " + from + ": " + back + "\nor choose another version: " +
                   command_for("upgrade", name, " VERSION" + flags);
     } else {
-      made.next = retry_words(name, flags) + (closed ? "" : "\nor go back: " + back);
+      made.next = without_retry(made.reason, upgrade.checks).value_or(retry_words(name, flags)) +
+                  (closed ? "" : "\nor go back: " + back);
     }
   }
   return made;
@@ -208,13 +221,16 @@ Operation taken_back(const ClusterStatus& cluster,
                      std::string_view name,
                      const std::string& flags) {
   const api::FailedTarget& target = *cluster.blue_green.failed_target;
+  const std::string again =
+      without_retry(target.reason, cluster.blue_green.checks)
+          .value_or("try again: " + command_for("upgrade retry", name, flags));
   return {.kind = "upgrade",
           .what = "to " + text(target.version) + " (taken back),",
           .since = time_text(target.at),
           .stopped = true,
           .reason = Reason::from_text(text(target.reason)),
           .problem = text(target.message),
-          .next = "try again: " + command_for("upgrade retry", name, flags) + "\nor stay: " +
+          .next = again + "\nor stay: " +
                   command_for("upgrade", name, " " + text(cluster.release.version) + flags),
           .can_wait = true};
 }

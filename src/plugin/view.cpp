@@ -141,6 +141,14 @@ std::string command_for(std::string_view verb, std::string_view name, const std:
   return "kubectl baokeeper " + std::string(verb) + " " + std::string(name) + flags;
 }
 
+const Operation* stop_to_blame(const View& view) {
+  if (view.operations.empty() || !view.operations.front().stopped) {
+    return nullptr;
+  }
+  const bool is_down = !view.warnings.empty() && view.warnings.front().reason == "QuorumLost";
+  return is_down && view.operations.front().kind == "upgrade" ? nullptr : &view.operations.front();
+}
+
 std::string ready_servers(const View& view) {
   if (view.ready > view.replicas) {
     return counted(view.ready, "server") + " ready, " + std::to_string(view.replicas) + " wanted";

@@ -76,6 +76,10 @@ struct View {
 /// when it is copied.
 View view_of(const Object& cluster, const std::string& flags = {});
 
+/// The stopped operation that explains the cluster's state, or null. A stopped upgrade does not
+/// explain a lost quorum, and the first warning tells of that.
+const Operation* stop_to_blame(const View& view);
+
 /// "2 of 3 servers ready"
 std::string ready_servers(const View& view);
 

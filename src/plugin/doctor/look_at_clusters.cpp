@@ -48,8 +48,8 @@ Finding about_state(const Object& cluster, const std::string& flags, bool everyw
             words,
             look ? "next: " + next_step(cluster, view, here) : std::string()};
   }
-  const bool stopped = !view.operations.empty() && view.operations.front().stopped;
-  const std::string why = stopped                 ? view.operations.front().problem
+  const Operation* stop = stop_to_blame(view);
+  const std::string why = stop != nullptr         ? stop->problem
                           : view.warnings.empty() ? std::string()
                                                   : first_sentence(view.warnings.front().message);
   return {Grade::Broken,

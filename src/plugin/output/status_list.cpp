@@ -9,10 +9,10 @@ std::string in_short(const Object& cluster, const View& view) {
     const auto& one = view.operations.front();
     std::string words = one.kind;
     words += one.what.empty() ? "" : " " + one.what;
-    if (one.stopped) {
+    if (stop_to_blame(view) != nullptr) {
       return words + ": " + one.reason;
     }
-    if (view.state != State::Warning && view.state != State::Down) {
+    if (!one.stopped && view.state != State::Warning && view.state != State::Down) {
       return words + (one.step.empty() ? "" : ": " + one.step);
     }
   }
