@@ -21,7 +21,7 @@ reasons:
     means: A replacement was refused, was rolled back, or has stopped. The message names the cause.
     do: Remove the cause and ask again, or take the edit back.
   DataDoesNotFit:
-    under: [ReplacingVolumes=False]
+    under: [ReplacingVolumes=False, Upgrading=False, Degraded=True]
     means: The data needs more than `spec.storage.size`. A blue-green upgrade is rolled back with this reason when a new volume fills up.
     do: Set at least the size in the message. For an upgrade, then ask for a retry.
   MeasuringFailed:

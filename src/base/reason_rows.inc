@@ -119,7 +119,7 @@
 /* CredentialsMissing */ {.under = " Job "},
 /* CredentialsRefused */ {.under = " Job "},
 /* Damaged */ {.under = " Job "},
-/* DataDoesNotFit */ {.under = " ReplacingVolumes=False "},
+/* DataDoesNotFit */ {.under = " ReplacingVolumes=False Upgrading=False Degraded=True "},
 /* DataLossAccepted */ {.under = " Event "},
 /* DataLost */ {.under = " Degraded=True Event "},
 /* DataUnchanged */ {.under = " OpenBaoRestore "},
