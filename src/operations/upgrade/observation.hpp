@@ -11,6 +11,7 @@
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/kube/store.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/plugins.hpp"

@@ -8,6 +8,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
