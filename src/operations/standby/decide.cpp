@@ -364,8 +364,19 @@ Step decide(const Record& before, const Observation& seen) {
     case StandbyPhase::TakingOver:
       return decide_taking_over(std::move(record), *seen.peer, seen);
     default:
-      return decide_following(std::move(record), *seen.peer, seen);
+      break;
   }
+  Step step = decide_following(std::move(record), *seen.peer, seen);
+  // Silence proves nothing here either: a primary that came back may restart or elect.
+  if (StandbyStatus& next = standby_of(step.next);
+      diverged && next.waiting_reason == "PrimaryUnreachable") {
+    next.waiting_reason = "SitesDiverged";
+    next.waiting_for = fmt::format(
+        "{} has led without the servers here, so this site may have writes that it has lost. {}",
+        seen.peer->name,
+        next.waiting_for);
+  }
+  return step;
 }
 
 }  // namespace baokeeper::operations::standby

@@ -105,7 +105,7 @@ class TwoSites(BucketStory):
         until("the standby to ask", waits, PATIENCE, last=self.west.describe)
         stays("the standby keeps its data", waits, 15)
         self.assertIn(self.promote, self.west.wait_condition("Ready", "SitesDiverged", "False")["message"])
-        self.assertIn("only the primary takes backups", self.plugin(self.west, "backup", code=1))
+        self.assertIn("Backups and restores go to the primary", self.plugin(self.west, "backup", code=1))
         self.assertIn("but does not follow it", self.plugin(self.west, "status"))
 
     def test_primary_comes_back_from_its_bucket(self):
