@@ -172,7 +172,7 @@ class Handler(http.server.BaseHTTPRequestHandler):
             health = {"initialized": True, "sealed": False, "standby": False, "version": "2.7.2"}
             self._answer(200, health | {"cluster_id": CLUSTER_ID, "cluster_name": "c"})
         elif path == "sys/leader":
-            self._answer(200, {"is_self": True, "raft_committed_index": 70, "raft_applied_index": 70})
+            self._answer(200, {"ha_enabled": True, "is_self": True, "raft_committed_index": 70, "raft_applied_index": 70})
         elif path.endswith("/login"):
             login = {"client_token": "t", "token_type": "service", "lease_duration": 36000, "num_uses": 0}
             self._answer(200, {"auth": login})
