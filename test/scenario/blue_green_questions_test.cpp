@@ -160,7 +160,7 @@ TEST_F(BlueGreenQuestions, AreNoMoreThanThePhaseNeeds) {
   const Answers second = asked();
   EXPECT_TRUE(second.raft);
   EXPECT_FALSE(second.autopilot || second.seal_type || second.mounts);
-  EXPECT_THAT(paths(), Not(Contains(autopilot)));
+  EXPECT_THAT(paths(), Contains(autopilot)) << "a Green server that joins may be given a vote";
   EXPECT_THAT(paths(), Not(Contains("sys/mounts")));
   EXPECT_THAT(paths(), Not(Contains(testing::HasSubstr("login")))) << "it has logged in already";
   stand_in("Syncing");
