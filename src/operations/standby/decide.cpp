@@ -73,6 +73,15 @@ Step rejoin(Record record, const Observation& seen, std::string_view why) {
       fmt::format("{} The servers stop, their volumes are kept aside, and new ones join.", why));
 }
 
+std::string choices_of_standby(const Observation& seen) {
+  return fmt::format(
+      "this standby may have writes that the primary has lost. To keep them, promote it, and then "
+      "rejoin the other site: kubectl baokeeper recover {0} -n {1}. To give them up: kubectl "
+      "baokeeper rejoin {0} -n {1}",
+      seen.cluster,
+      seen.namespace_);
+}
+
 /// The peer leads without our servers.
 Step decide_diverged(Record record, const Observation& seen) {
   if (seen.rejoin_request == standby_of(record).nonce) {
@@ -82,14 +91,10 @@ Step decide_diverged(Record record, const Observation& seen) {
     return wait(
         std::move(record),
         "SitesDiverged",
-        fmt::format("{0} leads {1}, so this standby may have writes that the primary has "
-                    "lost. To keep them, promote it, and then rejoin the other site: kubectl "
-                    "baokeeper recover {2} -n {3}. To give them up: kubectl baokeeper rejoin "
-                    "{2} -n {3}",
+        fmt::format("{} leads {}, so {}",
                     seen.peer_leader,
                     has_other_data(seen) ? "a cluster with other data" : "without the servers here",
-                    seen.cluster,
-                    seen.namespace_));
+                    choices_of_standby(seen)));
   }
   const std::string state =
       has_other_data(seen) ? fmt::format("{} leads a cluster with other data.", seen.peer_leader)
@@ -120,11 +125,37 @@ Step await_login(Record record, const Observation& seen) {
                         seen.login_trouble));
 }
 
-/// `before`: status as it is stored, with what it was waiting for.
-Step decide_leading(Record record,
-                    const StandbyStatus& before,
-                    const api::PeerSite& peer,
-                    const Observation& seen) {
+bool member_answers(const StandbyStatus& status, const Observation& seen) {
+  return std::ranges::any_of(status.peer_servers, [&seen](const auto& member) {
+    const auto answer = seen.theirs.find(member.name);
+    return answer != seen.theirs.end() && answer->second.answered;
+  });
+}
+
+/// Sites that have diverged stay so until the leader is seen to have the other site's servers as
+/// members. Silence proves nothing: a server may restart, or a site be between two leaders.
+void keep_diverged(StandbyStatus& status, const std::string& peer, const Observation& seen) {
+  const bool leads = status.phase == StandbyPhase::Leading;
+  const bool joined =
+      seen.raft && (leads ? member_answers(status, seen) : all_ours_listed(seen, false));
+  if (joined || status.waiting_reason == "SitesDiverged") {
+    return;
+  }
+  const std::string trouble = seen.peer_leader.empty() ? seen.peer_trouble : status.waiting_for;
+  status.waiting_reason = "SitesDiverged";
+  status.waiting_for =
+      leads ? fmt::format(
+                  "{0} has led without the servers here, and has not joined them since. No server "
+                  "answers as its leader now. On the site whose writes you give up, run kubectl "
+                  "baokeeper rejoin. If {0} is gone for good, remove spec.standby.",
+                  peer)
+            : fmt::format("{} has led without the servers here, so {}{}",
+                          peer,
+                          choices_of_standby(seen),
+                          trouble.empty() ? "" : ". " + trouble);
+}
+
+Step decide_leading(Record record, const api::PeerSite& peer, const Observation& seen) {
   const StandbyStatus& status = standby_of(record);
   if (seen.switch_request == status.nonce) {
     return refuse(std::move(record), seen, "This cluster is the primary: ask the standby.");
@@ -139,20 +170,6 @@ Step decide_leading(Record record,
                                                         seen.peer_leader + " leads now.")
                                               : decide_diverged(std::move(record), seen);
   }
-  const bool member_answers = std::ranges::any_of(status.peer_servers, [&seen](const auto& member) {
-    const auto answer = seen.theirs.find(member.name);
-    return answer != seen.theirs.end() && answer->second.answered;
-  });
-  // Silence proves nothing: the other site may be between two leaders, or slow.
-  if (before.waiting_reason == "SitesDiverged" && !member_answers) {
-    return wait(std::move(record),
-                before.waiting_reason,
-                fmt::format("{0} has led without the servers here, and has not joined them since. "
-                            "No server answers as its leader now. On the site whose writes you "
-                            "give up, run kubectl baokeeper rejoin. If {0} is gone for good, "
-                            "remove spec.standby.",
-                            peer.name));
-  }
   if (seen.our_leader.empty() || !seen.raft) {
     return await_login(std::move(record), seen);
   }
@@ -164,7 +181,7 @@ Step decide_leading(Record record,
                     "or read its conditions.",
                     peer.name));
   }
-  if (!member_answers) {
+  if (!member_answers(status, seen)) {
     return wait(std::move(record),
                 "StandbyMissing",
                 fmt::format("No server of {} that is in Raft answers the operator.{}{}",
@@ -358,23 +375,16 @@ Step decide(const Record& before, const Observation& seen) {
     return refuse(
         std::move(record), seen, "The sites have not diverged, so there is nothing to rejoin.");
   }
-  switch (status.phase) {
-    case StandbyPhase::Leading:
-      return decide_leading(std::move(record), before.standby.value_or(status), *seen.peer, seen);
-    case StandbyPhase::TakingOver:
-      return decide_taking_over(std::move(record), *seen.peer, seen);
-    default:
-      break;
+  const StandbyPhase phase = status.phase;
+  if (phase == StandbyPhase::TakingOver) {
+    return decide_taking_over(std::move(record), *seen.peer, seen);
   }
-  Step step = decide_following(std::move(record), *seen.peer, seen);
-  // Silence proves nothing here either: a primary that came back may restart or elect.
-  if (StandbyStatus& next = standby_of(step.next);
-      diverged && next.waiting_reason == "PrimaryUnreachable") {
-    next.waiting_reason = "SitesDiverged";
-    next.waiting_for = fmt::format(
-        "{} has led without the servers here, so this site may have writes that it has lost. {}",
-        seen.peer->name,
-        next.waiting_for);
+  Step step = phase == StandbyPhase::Leading
+                  ? decide_leading(std::move(record), *seen.peer, seen)
+                  : decide_following(std::move(record), *seen.peer, seen);
+  const bool rejoins = step.next.recovery && step.next.recovery->rejoin;
+  if (diverged && !rejoins && standby_of(step.next).phase == phase) {
+    keep_diverged(standby_of(step.next), seen.peer->name, seen);
   }
   return step;
 }
