@@ -85,6 +85,10 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     return "bring back the node that is named above, or go on without it: " +
            manual_page("docs/runbooks/node-gone.md");
   }
+  if (degraded == "SitesDiverged") {
+    return "decide which site's writes to keep, because the operator does not choose: " +
+           manual_page("docs/operations/standby.md");
+  }
   if (const auto* warning = gravest(view)) {
     return "put right what " + warning->type +
            " names above; the operator then goes on by itself. More about it: " +

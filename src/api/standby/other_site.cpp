@@ -45,6 +45,14 @@ std::string standby_advice(const Cluster& cluster) {
   if (!peer || follows_peer(cluster)) {
     return {};
   }
+  if (standby_status(cluster).value_or(StandbyStatus{}).waiting_reason == "SitesDiverged") {
+    return fmt::format(
+        "The other site, {}, has led without the servers here. To go on with its data instead: "
+        "kubectl baokeeper rejoin {} -n {}. ",
+        peer->name,
+        cluster.key.name,
+        cluster.key.namespace_);
+  }
   return fmt::format(
       "Standby {0} may have newer data than any volume or snapshot here. If the servers here are "
       "gone for good and it has followed them until now, promote it instead, in its Kubernetes "

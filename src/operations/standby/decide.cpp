@@ -1,6 +1,7 @@
 #include "decide.hpp"
 
 #include "../recovery/decide.hpp"
+#include "diverged.hpp"
 #include "next_status.hpp"
 
 #include "baokeeper/servers/judge.hpp"
@@ -37,6 +38,16 @@ Step refuse(Record record, const Observation& seen, const std::string& why) {
                why + " Nothing has changed, and the request is dropped.");
 }
 
+/// A request outlasts a missed answer, but must not act long after the person has left.
+Step wait_or_refuse(Record record, const Observation& seen, const std::string& why) {
+  StandbyStatus& status = standby_of(record);
+  const WallTime asked =
+      status.switch_requested_at.value_or(std::chrono::floor<std::chrono::seconds>(seen.now));
+  status.switch_requested_at = asked;
+  return seen.now - asked >= kSwitchPatience ? refuse(std::move(record), seen, why)
+                                             : wait(std::move(record), {}, why);
+}
+
 bool any_votes(const std::vector<servers::Peer>& entries) {
   return std::ranges::any_of(entries, &servers::Peer::voter);
 }
@@ -50,69 +61,6 @@ bool is_vote_due(const Observation& seen) {
   });
 }
 
-bool all_ours_listed(const Observation& seen, bool as_voters) {
-  return std::ranges::all_of(seen.our_ids(), [&](const std::string& id) {
-    const auto* entry = servers::find_peer(seen.raft, id);
-    return entry != nullptr && (entry->voter || !as_voters);
-  });
-}
-
-bool has_other_data(const Observation& seen) {
-  const std::string& theirs = seen.theirs.at(seen.peer_leader).cluster_id;
-  return std::ranges::any_of(seen.ours.servers, [&theirs](const auto& entry) {
-    return !entry.second.cluster_id.empty() && entry.second.cluster_id != theirs;
-  });
-}
-
-Step rejoin(Record record, const Observation& seen, std::string_view why) {
-  StandbyStatus& status = standby_of(record);
-  status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
-  return go_on(
-      recovery::with_rejoin(std::move(record), seen.free_generation, seen.now),
-      "StandbyPhase",
-      fmt::format("{} The servers stop, their volumes are kept aside, and new ones join.", why));
-}
-
-std::string choices_of_standby(const Observation& seen) {
-  return fmt::format(
-      "this standby may have writes that the primary has lost. To keep them, promote it, and then "
-      "rejoin the other site: kubectl baokeeper recover {0} -n {1}. To give them up: kubectl "
-      "baokeeper rejoin {0} -n {1}",
-      seen.cluster,
-      seen.namespace_);
-}
-
-/// The peer leads without our servers.
-Step decide_diverged(Record record, const Observation& seen) {
-  if (seen.rejoin_request == standby_of(record).nonce) {
-    return rejoin(std::move(record), seen, "A person made this site the standby.");
-  }
-  if (standby_of(record).phase == StandbyPhase::Following) {
-    return wait(
-        std::move(record),
-        "SitesDiverged",
-        fmt::format("{} leads {}, so {}",
-                    seen.peer_leader,
-                    has_other_data(seen) ? "a cluster with other data" : "without the servers here",
-                    choices_of_standby(seen)));
-  }
-  const std::string state =
-      has_other_data(seen) ? fmt::format("{} leads a cluster with other data.", seen.peer_leader)
-      : seen.our_leader.empty()
-          ? fmt::format("{} leads without the servers here.", seen.peer_leader)
-          : fmt::format(
-                "Both sites lead and take writes: {} here, and {}. Their data cannot be merged.",
-                seen.our_leader,
-                seen.peer_leader);
-  return wait(std::move(record),
-              "SitesDiverged",
-              fmt::format("{} On the site whose writes you give up, run kubectl baokeeper rejoin. "
-                          "Here that is: kubectl baokeeper rejoin {} -n {}",
-                          state,
-                          seen.cluster,
-                          seen.namespace_));
-}
-
 Step await_login(Record record, const Observation& seen) {
   return seen.login_trouble.empty()
              ? go_on(std::move(record))
@@ -123,36 +71,6 @@ Step await_login(Record record, const Observation& seen) {
                         "token into a Secret, under the key token, and name it in "
                         "spec.standby.tokenSecretRef.",
                         seen.login_trouble));
-}
-
-bool member_answers(const StandbyStatus& status, const Observation& seen) {
-  return std::ranges::any_of(status.peer_servers, [&seen](const auto& member) {
-    const auto answer = seen.theirs.find(member.name);
-    return answer != seen.theirs.end() && answer->second.answered;
-  });
-}
-
-/// Sites that have diverged stay so until the leader is seen to have the other site's servers as
-/// members. Silence proves nothing: a server may restart, or a site be between two leaders.
-void keep_diverged(StandbyStatus& status, const std::string& peer, const Observation& seen) {
-  const bool leads = status.phase == StandbyPhase::Leading;
-  const bool joined =
-      seen.raft && (leads ? member_answers(status, seen) : all_ours_listed(seen, false));
-  if (joined || status.waiting_reason == "SitesDiverged") {
-    return;
-  }
-  const std::string trouble = seen.peer_leader.empty() ? seen.peer_trouble : status.waiting_for;
-  status.waiting_reason = "SitesDiverged";
-  status.waiting_for =
-      leads ? fmt::format(
-                  "{0} has led without the servers here, and has not joined them since. No server "
-                  "answers as its leader now. On the site whose writes you give up, run kubectl "
-                  "baokeeper rejoin. If {0} is gone for good, remove spec.standby.",
-                  peer)
-            : fmt::format("{} has led without the servers here, so {}{}",
-                          peer,
-                          choices_of_standby(seen),
-                          trouble.empty() ? "" : ". " + trouble);
 }
 
 Step decide_leading(Record record, const api::PeerSite& peer, const Observation& seen) {
@@ -253,19 +171,13 @@ bool has_outsider(const Observation& seen) {
 
 /// A person asks for the votes.
 Step decide_switch(Record record, const Observation& seen) {
-  StandbyStatus& status = standby_of(record);
   const std::string why = why_no_switch(seen);
-  if (why.empty()) {
-    return advance(std::move(record),
-                   StandbyPhase::TakingOver,
-                   seen,
-                   "A person asked for a switch-over. The votes move to the servers here.");
-  }
-  const WallTime asked =
-      status.switch_requested_at.value_or(std::chrono::floor<std::chrono::seconds>(seen.now));
-  status.switch_requested_at = asked;
-  return seen.now - asked >= kSwitchPatience ? refuse(std::move(record), seen, why)
-                                             : wait(std::move(record), {}, why);
+  return why.empty()
+             ? advance(std::move(record),
+                       StandbyPhase::TakingOver,
+                       seen,
+                       "A person asked for a switch-over. The votes move to the servers here.")
+             : wait_or_refuse(std::move(record), seen, why);
 }
 
 /// Joining, Following and HandingOver, while a server of the peer leads.
@@ -309,7 +221,7 @@ Step decide_led(Record record, const Observation& seen) {
 }
 
 Step decide_following(Record record, const api::PeerSite& peer, const Observation& seen) {
-  StandbyStatus& status = standby_of(record);
+  const StandbyStatus& status = standby_of(record);
   if (!seen.our_leader.empty()) {
     return advance(std::move(record), StandbyPhase::Leading, seen, seen.our_leader + " leads.");
   }
@@ -331,7 +243,6 @@ Step decide_following(Record record, const api::PeerSite& peer, const Observatio
     }
     return step;
   }
-  status.switch_requested_at.reset();
   auto release = decide_release(record, seen);
   if (release && !release->event.empty()) {
     return std::move(*release);
@@ -343,6 +254,41 @@ Step decide_following(Record record, const api::PeerSite& peer, const Observatio
   const bool is_quiet =
       step.act == Act::None && step.event.empty() && standby_of(step.next).waiting_reason.empty();
   return is_quiet && release ? std::move(*release) : std::move(step);
+}
+
+/// `diverged`: the last iteration reported SitesDiverged.
+Step decide_phase(Record record,
+                  const api::PeerSite& peer,
+                  bool diverged,
+                  const Observation& seen) {
+  StandbyStatus& status = standby_of(record);
+  const bool leads = status.phase == StandbyPhase::Leading;
+  if (seen.rejoin_request == status.nonce) {
+    if (!diverged) {
+      return refuse(
+          std::move(record), seen, "The sites have not diverged, so there is nothing to rejoin.");
+    }
+    if (seen.peer_leader.empty()) {
+      return wait_or_refuse(
+          std::move(record),
+          seen,
+          fmt::format("No server of {} answers as leader, so there is nothing to join.",
+                      peer.name));
+    }
+    if (!leads) {
+      return decide_diverged(std::move(record), seen);
+    }
+  } else if (seen.switch_request != status.nonce) {
+    status.switch_requested_at.reset();
+  } else if (diverged) {
+    return refuse(
+        std::move(record), seen, "The sites have diverged, so the votes cannot move between them.");
+  }
+  if (status.phase == StandbyPhase::TakingOver) {
+    return decide_taking_over(std::move(record), peer, seen);
+  }
+  return leads ? decide_leading(std::move(record), peer, seen)
+               : decide_following(std::move(record), peer, seen);
 }
 
 }  // namespace
@@ -371,17 +317,8 @@ Step decide(const Record& before, const Observation& seen) {
   }
   note_observation(status, seen);
   const bool diverged = before.standby && before.standby->waiting_reason == "SitesDiverged";
-  if (seen.rejoin_request == status.nonce && !diverged) {
-    return refuse(
-        std::move(record), seen, "The sites have not diverged, so there is nothing to rejoin.");
-  }
   const StandbyPhase phase = status.phase;
-  if (phase == StandbyPhase::TakingOver) {
-    return decide_taking_over(std::move(record), *seen.peer, seen);
-  }
-  Step step = phase == StandbyPhase::Leading
-                  ? decide_leading(std::move(record), *seen.peer, seen)
-                  : decide_following(std::move(record), *seen.peer, seen);
+  Step step = decide_phase(std::move(record), *seen.peer, diverged, seen);
   const bool rejoins = step.next.recovery && step.next.recovery->rejoin;
   if (diverged && !rejoins && standby_of(step.next).phase == phase) {
     keep_diverged(standby_of(step.next), seen.peer->name, seen);

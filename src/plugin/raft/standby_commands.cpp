@@ -118,6 +118,11 @@ int run_rejoin(World& world, const Request& request) {
                 "The operator of " + name +
                     " sees no peer that leads without it, so there is nothing to rejoin");
   }
+  if (role->peer_leader.empty()) {
+    return fail(world,
+                "No server of the other site answers as leader, so " + name +
+                    " has nothing to join now. Bring that site back, and ask again");
+  }
   world.out << paragraph("",
                          "The servers of " + name + " stop, and new ones get the data of " +
                              printable(role->peer_leader) + ". Writes that only " + name +

@@ -96,6 +96,12 @@ TEST(PluginViews, AllPutALostQuorumBeforeAStoppedUpgrade) {
               HasSubstr("Only 1 of 3 voters"));
 }
 
+TEST(PluginViews, SayThatAPersonChoosesBetweenSitesThatHaveDiverged) {
+  const Object cluster = stopped_upgrade_with(R"({"upgrade": null,
+    "conditions": [{"type": "Degraded", "status": "True", "reason": "SitesDiverged"}]})");
+  EXPECT_THAT(next_step(cluster, view_of(cluster)), HasSubstr("which site's writes to keep"));
+}
+
 TEST(PluginViews, AskForNoRetryOfAnUpgradeThatBeginsAgainByItself) {
   for (const std::string_view members : {
            R"({"upgrade": {"phase": "Preflight", "fromVersion": "2.6.2", "targetVersion": "2.7.2",

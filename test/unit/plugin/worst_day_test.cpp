@@ -18,7 +18,8 @@ constexpr const char* kSurveyed =
 constexpr const char* kRecovered =
     R"({"phase": "Idle", "completedAt": "2026-12-24T13:00:20Z", "message": "It runs."})";
 constexpr const char* kDiverged =
-    R"({"phase": "Leading", "nonce": "feedf00d", "waitingReason": "SitesDiverged"})";
+    R"({"phase": "Leading", "nonce": "feedf00d", "waitingReason": "SitesDiverged",
+        "peerLeader": "west-0"})";
 
 struct PluginWorstDay : testing::Test {
   PluginWorstDay() { stage.kubectl.answer("annotate ", Answer{}); }
@@ -81,6 +82,12 @@ TEST_F(PluginWorstDay, RejoinNeedsAYes) {
   EXPECT_EQ(stage.run({"rejoin", "vault"}), kMistyped);
   EXPECT_EQ(stage.kubectl.asked("annotate"), "");
   EXPECT_EQ(stage.run({"rejoin", "vault", "--yes"}), kDone) << said();
+}
+
+TEST_F(PluginWorstDay, RejoinLeavesNoRequestWhileTheOtherSiteIsAway) {
+  next("standby", R"({"phase": "Leading", "nonce": "feedf00d", "waitingReason": "SitesDiverged"})");
+  EXPECT_EQ(stage.run({"rejoin", "vault", "--yes"}), kNotDone) << said();
+  EXPECT_EQ(stage.kubectl.asked("annotate"), "");
 }
 
 }  // namespace worst_day_test
