@@ -7,6 +7,8 @@
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/manual.hpp"
 
+#include <fmt/format.h>
+
 namespace baokeeper::plugin {
 namespace {
 
@@ -75,6 +77,16 @@ std::string next_step(const Object& cluster, const View& view, const std::string
                : first.next;
   }
   const Reason degraded = condition_of(cluster, "Degraded").reason;
+  // Before the quorum: to bring servers back, or to recover, would make a second site lead.
+  const auto role = read_status(cluster).standby;
+  if (role && role->waiting_reason == "SitesDiverged") {
+    return fmt::format(
+        "decide which site's writes to keep, because the operator does not choose. To give up "
+        "those here, while the other site leads: {}\nTo keep them, this site has to lead, and the "
+        "other has to rejoin: {}",
+        command_for("rejoin", view.name, flags),
+        manual_page("docs/operations/standby.md"));
+  }
   if (degraded == "QuorumLost" || degraded == "PrimaryUnreachable") {
     const auto parsed = api::parse_cluster(cluster);
     return "bring the missing servers back if you can. " +
@@ -84,10 +96,6 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   if (degraded == "NodeNotResponding") {
     return "bring back the node that is named above, or go on without it: " +
            manual_page("docs/runbooks/node-gone.md");
-  }
-  if (degraded == "SitesDiverged") {
-    return "decide which site's writes to keep, because the operator does not choose: " +
-           manual_page("docs/operations/standby.md");
   }
   if (const auto* warning = gravest(view)) {
     return "put right what " + warning->type +

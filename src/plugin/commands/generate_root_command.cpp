@@ -111,7 +111,7 @@ int run_generate_root(World& world, const Request& request) {
   }
   const std::string leader = leader_of(world, *object);
   if (leader.empty()) {
-    return fail(world, "No server leads. Why: " + status);
+    return fail(world, why_no_leader(*object, repeated_flags(request)));
   }
   // Certificates that people bring need not name the loopback address.
   const bool external = cluster->tls_mode() == api::TlsMode::External;

@@ -102,9 +102,7 @@ int run_exec(World& world, const Request& request) {
   }
   const std::string leader = leader_of(world, *cluster);
   if (leader.empty()) {
-    return fail(world,
-                "No server leads. Why: " +
-                    command_for("status", request.names.front(), repeated_flags(request)));
+    return fail(world, why_no_leader(*cluster, repeated_flags(request)));
   }
   const bool tls = flag_at(*cluster, schema::kOpenBaoCluster.spec.tls.enabled, true);
   const std::string token = world.variable("BAO_TOKEN");

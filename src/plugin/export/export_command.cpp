@@ -115,7 +115,7 @@ int run_export(World& world, const Request& request) {
   const auto cluster = api::parse_cluster(*object);
   const std::string leader = leader_of(world, *object);
   if (!cluster || leader.empty()) {
-    return fail(world, "No server leads. Why: " + command_for("status", name, flags));
+    return fail(world, why_no_leader(*object, flags));
   }
   exported::Manifest manifest{
       .api_version = std::string(kube::text_at(*object, {"apiVersion"})),

@@ -109,7 +109,7 @@ int run_leases(World& world, const Request& request) {
   const auto cluster = api::parse_cluster(*object);
   const std::string leader = leader_of(world, *object);
   if (!cluster || leader.empty()) {
-    return fail(world, "No server leads. Why: " + command_for("status", name, flags));
+    return fail(world, why_no_leader(*object, flags));
   }
   const std::string token = token_for_census(world, *cluster);
   if (token.empty()) {

@@ -1,5 +1,8 @@
 #include "session.hpp"
 
+#include "../cluster_status.hpp"
+#include "../view.hpp"
+
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 
@@ -42,6 +45,14 @@ std::string leader_of(World& world, const kube::Object& cluster) {
   return labelled.empty()
              ? std::string(text_at(cluster, schema::kOpenBaoCluster.status.activeLeader))
              : labelled;
+}
+
+std::string why_no_leader(const kube::Object& cluster, const std::string& flags) {
+  const std::string name = kube::key_of(cluster).name;
+  const auto role = read_status(cluster).standby;
+  return role && role->phase == api::StandbyPhase::Following
+             ? name + " is a standby, so none of its servers leads. Run this for the primary"
+             : "No server leads. Why: " + command_for("status", name, flags);
 }
 
 bool has_our_tools(World& world, const PodName& pod) {

@@ -27,6 +27,8 @@ Answer ask_for_leader(World& world, const std::string& cluster, const std::strin
 std::string first_pod(const Answer& answer);
 /// That pod, or else the leader that status names; "" where none leads.
 std::string leader_of(World& world, const kube::Object& cluster);
+/// What to tell a person when leader_of() finds none.
+std::string why_no_leader(const kube::Object& cluster, const std::string& flags);
 
 /// A pod keeps the program of the release that started it, and earlier ones have no `pod env`.
 bool has_our_tools(World& world, const PodName& pod);

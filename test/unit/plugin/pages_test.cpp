@@ -98,8 +98,11 @@ TEST(PluginViews, AllPutALostQuorumBeforeAStoppedUpgrade) {
 
 TEST(PluginViews, SayThatAPersonChoosesBetweenSitesThatHaveDiverged) {
   const Object cluster = stopped_upgrade_with(R"({"upgrade": null,
-    "conditions": [{"type": "Degraded", "status": "True", "reason": "SitesDiverged"}]})");
-  EXPECT_THAT(next_step(cluster, view_of(cluster)), HasSubstr("which site's writes to keep"));
+    "standby": {"phase": "Leading", "waitingReason": "SitesDiverged"},
+    "conditions": [{"type": "Degraded", "status": "True", "reason": "QuorumLost"}]})");
+  const std::string next = next_step(cluster, view_of(cluster));
+  EXPECT_THAT(next, HasSubstr("which site's writes to keep"));
+  EXPECT_THAT(next, Not(HasSubstr("recover")));
 }
 
 TEST(PluginViews, AskForNoRetryOfAnUpgradeThatBeginsAgainByItself) {

@@ -90,4 +90,14 @@ TEST_F(PluginWorstDay, RejoinLeavesNoRequestWhileTheOtherSiteIsAway) {
   EXPECT_EQ(stage.kubectl.asked("annotate"), "");
 }
 
+TEST_F(PluginWorstDay, AStandbyWithoutALeaderIsNoOutage) {
+  kube::Object cluster = ready_cluster();
+  kube::make_at(cluster, {"status"}).erase("activeLeader");
+  kube::make_at(cluster, {"status"})["standby"] = kube::json::parse(R"({"phase": "Following"})");
+  stage.kubectl.answer("get openbaoclusters", cluster);
+  stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{});
+  EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "status"}), kNotDone);
+  EXPECT_THAT(said(), HasSubstr("vault is a standby"));
+}
+
 }  // namespace worst_day_test
