@@ -10,6 +10,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/api/seal_location.hpp"
@@ -299,8 +300,10 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
     found.push_back(std::move(*lost));
     return;
   }
-  if (!seen.cluster.initialized()) {
-    return;  // servers that come back one after the other
+  // Servers come back one after the other. If all are back, NoLeaderAfterReturn says more.
+  const bool is_overdue = api::returning(seen.cluster.status).value_or(api::Returning{}).leaderless;
+  if (!seen.cluster.initialized() && (!is_overdue || missing.empty())) {
+    return;
   }
   if (const auto move = api::move_in_status(seen.cluster);
       move && move->phase >= api::BlueGreenPhase::RollingBack) {
