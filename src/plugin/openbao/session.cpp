@@ -1,9 +1,9 @@
 #include "session.hpp"
 
-#include "../cluster_status.hpp"
 #include "../view.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 
 #include <algorithm>
@@ -49,8 +49,8 @@ std::string leader_of(World& world, const kube::Object& cluster) {
 
 std::string why_no_leader(const kube::Object& cluster, const std::string& flags) {
   const std::string name = kube::key_of(cluster).name;
-  const auto role = read_status(cluster).standby;
-  return role && role->phase == api::StandbyPhase::Following
+  const auto parsed = api::parse_cluster(cluster);
+  return parsed && api::has_no_votes(*parsed)
              ? name + " is a standby, so none of its servers leads. Run this for the primary"
              : "No server leads. Why: " + command_for("status", name, flags);
 }

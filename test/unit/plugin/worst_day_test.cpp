@@ -93,11 +93,17 @@ TEST_F(PluginWorstDay, RejoinLeavesNoRequestWhileTheOtherSiteIsAway) {
 TEST_F(PluginWorstDay, AStandbyWithoutALeaderIsNoOutage) {
   kube::Object cluster = ready_cluster();
   kube::make_at(cluster, {"status"}).erase("activeLeader");
-  kube::make_at(cluster, {"status"})["standby"] = kube::json::parse(R"({"phase": "Following"})");
-  stage.kubectl.answer("get openbaoclusters", cluster);
   stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{});
-  EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "status"}), kNotDone);
-  EXPECT_THAT(said(), HasSubstr("vault is a standby"));
+  const auto phases = {"Following", "Joining"};
+  for (const char* phase : phases) {
+    kube::make_at(cluster, {"status", "standby"})["phase"] = phase;
+    stage.kubectl.answer("get openbaoclusters", cluster);
+  }
+  for (const char* phase : phases) {
+    EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "status"}), kNotDone);
+    EXPECT_THAT(said(), HasSubstr("vault is a standby")) << phase;
+    EXPECT_THAT(said(), Not(HasSubstr("No server leads"))) << phase;
+  }
 }
 
 }  // namespace worst_day_test
