@@ -136,8 +136,15 @@ bool Person::can(Spoil::Kind kind) const {
   // A PVC that somebody has deleted goes when its pod ends.
   const auto claims = stage_.world().server.store().list(kube::kPersistentVolumeClaims, "");
   const auto goes = [](const sim::StoredObject& claim) { return kube::is_deleting(*claim); };
-  const bool keeps_data =
-      retains_data(cluster) && (claims.empty() || !std::ranges::all_of(claims, goes));
+  const Desk desk(stage_, client_, cluster_);
+  const auto takes_last_copy = [&](const sim::Server* server) {
+    return kube::is_deleting(
+               desk.world().object(kube::kPersistentVolumeClaims, "data-" + server->node_id())) &&
+           is_last_copy(desk, *server);
+  };
+  const bool keeps_data = retains_data(cluster) &&
+                          (claims.empty() || !std::ranges::all_of(claims, goes)) &&
+                          std::ranges::none_of(servers_with_pods(desk), takes_last_copy);
   switch (kind) {
     case Spoil::Kind::AppliedAgain:
       return keeps_data;
