@@ -79,7 +79,7 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   const Reason degraded = condition_of(cluster, "Degraded").reason;
   // Before the quorum: to bring servers back, or to recover, would make a second site lead.
   const auto role = read_status(cluster).standby;
-  if (role && role->waiting_reason == "SitesDiverged") {
+  if (role && role->has_diverged()) {
     return fmt::format(
         "decide which site's writes to keep, because the operator does not choose. To give up "
         "those here, while the other site leads: {}\nTo keep them, this site has to lead, and the "

@@ -45,7 +45,7 @@ std::string standby_advice(const Cluster& cluster) {
   if (!peer || follows_peer(cluster)) {
     return {};
   }
-  if (standby_status(cluster).value_or(StandbyStatus{}).waiting_reason == "SitesDiverged") {
+  if (standby_status(cluster).value_or(StandbyStatus{}).has_diverged()) {
     return fmt::format(
         "The other site, {}, has led without the servers here. To go on with its data instead: "
         "kubectl baokeeper rejoin {} -n {}. ",

@@ -260,7 +260,7 @@ Observation observe(const kube::Store& store,
   seen.obstacle = find_obstacle(store, cluster, spec_problem, blocker, seen.free_generation);
   // A peer that leads without the servers here is no reason to refuse their promotion.
   if (const auto standby = api::standby_status(cluster);
-      standby && api::follows_peer(cluster) && standby->waiting_reason != "SitesDiverged") {
+      standby && api::follows_peer(cluster) && !standby->has_diverged()) {
     seen.leader = standby->peer_leader;
   }
   seen.standby_advice = api::standby_advice(cluster);

@@ -316,7 +316,7 @@ Step decide(const Record& before, const Observation& seen) {
     return go_on(std::move(record));
   }
   note_observation(status, seen);
-  const bool diverged = before.standby && before.standby->waiting_reason == "SitesDiverged";
+  const bool diverged = before.standby && before.standby->has_diverged();
   const StandbyPhase phase = status.phase;
   Step step = decide_phase(std::move(record), *seen.peer, diverged, seen);
   const bool rejoins = step.next.recovery && step.next.recovery->rejoin;

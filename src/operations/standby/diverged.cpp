@@ -15,13 +15,13 @@ namespace {
 using api::StandbyPhase;
 using api::StandbyStatus;
 
-Step rejoin(Record record, const Observation& seen, std::string_view why) {
+Step rejoin(Record record, const Observation& seen) {
   StandbyStatus& status = standby_of(record);
   status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
-  return go_on(
-      recovery::with_rejoin(std::move(record), seen.free_generation, seen.now),
-      "StandbyPhase",
-      fmt::format("{} The servers stop, their volumes are kept aside, and new ones join.", why));
+  return go_on(recovery::with_rejoin(std::move(record), seen.free_generation, seen.now),
+               "StandbyPhase",
+               "A person made this site the standby. The servers stop, their volumes are kept "
+               "aside, and new ones join.");
 }
 
 std::string choices_of_standby(const Observation& seen) {
@@ -58,7 +58,7 @@ bool member_answers(const StandbyStatus& status, const Observation& seen) {
 
 Step decide_diverged(Record record, const Observation& seen) {
   if (seen.rejoin_request == standby_of(record).nonce) {
-    return rejoin(std::move(record), seen, "A person made this site the standby.");
+    return rejoin(std::move(record), seen);
   }
   if (standby_of(record).phase == StandbyPhase::Following) {
     return wait(
@@ -90,7 +90,7 @@ void keep_diverged(StandbyStatus& status, const std::string& peer, const Observa
   const bool leads = status.phase == StandbyPhase::Leading;
   const bool joined =
       seen.raft && (leads ? member_answers(status, seen) : all_ours_listed(seen, false));
-  if (joined || status.waiting_reason == "SitesDiverged") {
+  if (joined || status.has_diverged()) {
     return;
   }
   status.waiting_reason = "SitesDiverged";

@@ -139,7 +139,7 @@ std::string site_text(const api::StandbyStatus& role, Time now) {
            (follows ? " follows with " + counted(std::ssize(role.peer_servers), "server")
                     : " is not known to follow it");
   }
-  if (role.waiting_reason == "SitesDiverged") {
+  if (role.has_diverged()) {
     return "standby of " + peer + ", but does not follow it";
   }
   return "standby of " + peer +

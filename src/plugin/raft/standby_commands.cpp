@@ -113,7 +113,7 @@ int run_rejoin(World& world, const Request& request) {
   if (!role) {
     return kNotDone;
   }
-  if (role->waiting_reason != "SitesDiverged") {
+  if (!role->has_diverged()) {
     return fail(world,
                 "The operator of " + name +
                     " sees no peer that leads without it, so there is nothing to rejoin");

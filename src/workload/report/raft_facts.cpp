@@ -90,7 +90,7 @@ void note_standby(Pass& pass) {
   const auto status = api::standby_status(pass.cluster).value_or(api::StandbyStatus{});
   pass.facts.standby = describe_role(status, status.peer ? status.peer->name : "its peer");
   const Reason& reason = status.waiting_reason;
-  const bool diverged = reason == "SitesDiverged";
+  const bool diverged = status.has_diverged();
   const bool lags = reason == "StandbyLagging";  // that has had its time
   const bool lasts =
       pass.debounce(reason.empty() ? Reason("StandbyBlocked") : reason,

@@ -72,6 +72,8 @@ struct StandbyStatus : Progress {
   std::optional<WallTime> switch_requested_at;
   std::string message;  // why the last request was refused
 
+  /// The peer has led without the servers here, and a person has to choose one site's writes.
+  bool has_diverged() const { return waiting_reason == "SitesDiverged"; }
   bool operator==(const StandbyStatus&) const = default;
 };
 
