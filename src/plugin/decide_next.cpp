@@ -89,6 +89,11 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   }
   if (degraded == "QuorumLost" || degraded == "PrimaryUnreachable") {
     const auto parsed = api::parse_cluster(cluster);
+    if (parsed && api::awaits_peer(*parsed)) {
+      return "check spec.standby.peer, its CA and the network between the sites. The servers join "
+             "as soon as the primary answers: " +
+             manual_page("docs/operations/standby.md");
+    }
     return "bring the missing servers back if you can. " +
            (parsed ? api::standby_advice(*parsed) : "") +
            "Only if they are gone for good: " + command_for("recover", view.name, flags);

@@ -50,9 +50,12 @@ std::string leader_of(World& world, const kube::Object& cluster) {
 std::string why_no_leader(const kube::Object& cluster, const std::string& flags) {
   const std::string name = kube::key_of(cluster).name;
   const auto parsed = api::parse_cluster(cluster);
-  return parsed && api::has_no_votes(*parsed)
-             ? name + " is a standby, so none of its servers leads. Run this for the primary"
-             : "No server leads. Why: " + command_for("status", name, flags);
+  const auto peer = parsed && api::has_no_votes(*parsed) ? api::peer_site(*parsed) : std::nullopt;
+  if (!peer) {
+    return "No server leads. Why: " + command_for("status", name, flags);
+  }
+  return name + " is a standby, so none of its servers leads. Run this for the primary: cluster " +
+         printable(peer->name) + " in namespace " + printable(peer->namespace_) + ".";
 }
 
 bool has_our_tools(World& world, const PodName& pod) {

@@ -105,6 +105,16 @@ TEST(PluginViews, SayThatAPersonChoosesBetweenSitesThatHaveDiverged) {
   EXPECT_THAT(next, Not(HasSubstr("recover")));
 }
 
+TEST(PluginViews, OfferNoRecoveryOfAStandbyThatHasNeverHadData) {
+  for (const bool has_data : {true, false}) {
+    Object cluster = stopped_upgrade_with(R"({"upgrade": null, "standby": {"phase": "Joining"},
+      "conditions": [{"type": "Degraded", "status": "True", "reason": "PrimaryUnreachable"}]})");
+    cluster["status"].as_object()["initialized"] = has_data;
+    EXPECT_THAT(next_step(cluster, view_of(cluster)),
+                HasSubstr(has_data ? "baokeeper recover" : "spec.standby.peer"));
+  }
+}
+
 TEST(PluginViews, AskForNoRetryOfAnUpgradeThatBeginsAgainByItself) {
   for (const std::string_view members : {
            R"({"upgrade": {"phase": "Preflight", "fromVersion": "2.6.2", "targetVersion": "2.7.2",

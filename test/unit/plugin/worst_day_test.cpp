@@ -94,6 +94,7 @@ TEST_F(PluginWorstDay, AStandbyWithoutALeaderIsNoOutage) {
   kube::Object cluster = ready_cluster();
   kube::make_at(cluster, {"status"}).erase("activeLeader");
   stage.kubectl.answer("get pods --selector=openbao-active=true", Answer{});
+  kube::make_at(cluster, {"spec", "standby"})["peer"] = {{"name", "east"}, {"namespace", "far"}};
   const auto phases = {"Following", "Joining"};
   for (const char* phase : phases) {
     kube::make_at(cluster, {"status", "standby"})["phase"] = phase;
@@ -103,6 +104,7 @@ TEST_F(PluginWorstDay, AStandbyWithoutALeaderIsNoOutage) {
     EXPECT_EQ(stage.run({"exec", "vault", "--", "bao", "status"}), kNotDone);
     EXPECT_THAT(said(), HasSubstr("vault is a standby")) << phase;
     EXPECT_THAT(said(), Not(HasSubstr("No server leads"))) << phase;
+    EXPECT_THAT(said(), testing::ContainsRegex("cluster east in.namespace far")) << phase;
   }
 }
 
