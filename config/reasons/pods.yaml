@@ -148,6 +148,9 @@ reasons:
     under: [Degraded=True, Event]
     from: Kubernetes
     means: &Unschedulable The pod has no node.
+    do: >-
+      The message says what each node lacks. If it names the node affinity of a PersistentVolume,
+      [find out which node or zone the volume needs](../runbooks/node-gone.md#3-give-the-server-a-place), and whether that still exists.
   SchedulerError:
     under: [Degraded=True]
     from: Kubernetes

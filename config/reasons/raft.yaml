@@ -29,8 +29,9 @@ reasons:
     recovery: docs/recovery/votes-not-moved.md
     means: A majority is down or cut off, or would be after an upgrade's next step or rollback.
     do: >-
-      Bring the named pods back. If their volumes are lost, the cluster is Stalled: see [when the worst
-      happens](../recovery/worst-day.md).
+      Bring the named pods back. If their nodes or volumes are gone for good, see [when the worst
+      happens](../recovery/worst-day.md). The cluster is Stalled if their volumes are empty, or if their nodes
+      have not responded for five minutes. Pods that have no node do not make it Stalled.
   LeaderCannotServe:
     under: [Available=False, Degraded=True, OpenBaoLeader=False, Ready=False, Event]
     means: >-
