@@ -194,11 +194,23 @@ int run_replace(World& world, const Request& request) {
   if (api::is_in(api::State::Standby, *cluster)) {
     return fail(world, api::why_no_standby_replaces() + " Nothing was changed.");
   }
+  const bool single = names_one && cluster->replicas() > 1;
+  // The status of a paused cluster names no leader, whether or not there is one.
+  const bool leaderless =
+      !cluster->paused() && text_at(cluster->status, schema::kStatus.activeLeader).empty();
+  // Such a request would outlast a recovery, after which no server has that name.
+  if (single && !retries && leaderless) {
+    return fail(
+        world,
+        "No server leads, and " + server +
+            " has to get its data from a leader. Nothing was changed. Try again when one leads. "
+            "Only if most servers are gone for good: " +
+            command_for("recover", name, flags));
+  }
   if (!retries && !may_ask_for(world, api::Action::ReplaceVolumes, *object)) {
     return kNotDone;
   }
   const auto& field = schema::kSpec.storage.replace;
-  const bool single = names_one && cluster->replicas() > 1;
   const bool retains = single && cluster->deletion_policy() == api::DeletionPolicy::Retain;
   kube::Object spec;
   put_at(spec, field.request) = world.token();

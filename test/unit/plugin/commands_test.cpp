@@ -397,6 +397,25 @@ TEST_F(PluginCommands, ReplaceOfOneStopsWhereItsVolumeCannotBeRetained) {
   EXPECT_EQ(stage.kubectl.asked("patch openbaoclusters"), "");
 }
 
+TEST_F(PluginCommands, ReplaceOfOneLeavesNoRequestWhileNoServerLeads) {
+  kube::Object cluster = ready_cluster();
+  kube::make_at(cluster, {"status"}).erase("activeLeader");
+  there_is(cluster);
+  patches_work();
+  EXPECT_EQ(stage.run({"replace", "vault", "1", "--delete-pvc"}), kNotDone);
+  EXPECT_NE(stage.err.str().find("baokeeper recover vault"), std::string::npos) << stage.err.str();
+  EXPECT_EQ(stage.kubectl.asked("patch"), "");
+}
+
+TEST_F(PluginCommands, ReplaceOfOneWaitsWhileAPauseHidesTheLeader) {
+  kube::Object cluster = with(ready_cluster(), {"spec", "paused"}, "true");
+  kube::make_at(cluster, {"status"}).erase("activeLeader");
+  there_is(cluster);
+  patches_work();
+  EXPECT_EQ(stage.run({"replace", "vault", "1", "--delete-pvc"}), kDone) << stage.err.str();
+  EXPECT_NE(stage.kubectl.asked(R"("server":"vault-1")"), "");
+}
+
 TEST_F(PluginCommands, ReplaceNamesTheServersThatExist) {
   there_is(ready_cluster());
   EXPECT_EQ(stage.run({"replace", "vault", "vault-3"}), kMistyped);
