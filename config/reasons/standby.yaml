@@ -22,7 +22,10 @@ reasons:
   PrimaryUnreachable:
     under: [Degraded=True, Available=False, Ready=False]
     means: No server of the peer answers as leader. The link may be cut, or the primary gone.
-    do: Only if it is gone, [promote the standby](../operations/standby.md#promote-the-standby).
+    do: >-
+      Check the link, and the name and CA in `spec.standby.peer`. Only if the primary is gone,
+      [promote the standby](../operations/standby.md#promote-the-standby). If both sites say this because both
+      were rejoined, [recover one of them](../operations/standby.md#the-old-primary-returns).
   StandbyLagging:
     under: [Degraded=True, Available=False, Ready=False]
     means: The standby is more than `spec.standby.maxLagSeconds` behind.
