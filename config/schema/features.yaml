@@ -164,6 +164,8 @@ standby:
   level: beta
   needsWorkers: true
   tests: [e2e/restore/standby_test.py, live/standby_test.py]
+  serious: true
+  found: If both diverged sites are rejoined within seconds, both stop until one is recovered. Their volumes are kept.
   never: Two real Kubernetes clusters
 read-replicas:
   title: Read replicas
