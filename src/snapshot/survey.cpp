@@ -67,6 +67,9 @@ bool StoreSurvey::see(const StoredObject& object) {
   }
   // An answer from before a restore holds for the data that the cluster had then.
   const bool was_replaced = !is_other(manifest) && manifest.cluster_id != owner_.cluster_id;
+  if (was_replaced) {
+    replaced_.emplace(manifest.cluster_id, object.key);
+  }
   const bool answers_for_older = manifest.other_data && first_comer && !was_replaced;
   return !is_known && !answers_for_older && seen_ < most_seen_;
 }
@@ -83,6 +86,10 @@ std::optional<OtherData> StoreSurvey::result() const {
   const auto first_comer = std::ranges::find_if(found_, &Found::first_comer);
   OtherData other = (first_comer == found_.end() ? found_.front() : *first_comer).data;
   other.until = found_.front().data.until;
+  if (const auto newer = replaced_.find(other.cluster_id);
+      newer != replaced_.end() && other.until < owner_.since) {
+    other.key = newer->second;
+  }
   const bool was_settled = acknowledged_ >= owner_.since || other.cluster_id == owner_.cluster_id;
   other.newcomer = other.until >= owner_.since ? own_was_first_ || was_settled
                                                : own_was_first_ && owner_.origin.empty();

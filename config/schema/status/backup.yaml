@@ -84,6 +84,9 @@ BackupStatus:
         message:
           description: The last failure as a sentence.
           type: string
+        clusterID:
+          description: The cluster id of the data at the last test that passed.
+          type: string
         wantsBackup:
           description: true while a backup is due because of the change.
           type: boolean

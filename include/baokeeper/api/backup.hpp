@@ -80,6 +80,7 @@ struct StoreCheck {
   Reason reason;
   std::string message;
   bool wants_backup = false;
+  std::string cluster_id{};  // of the data at the last test that passed
 
   bool operator==(const StoreCheck&) const = default;
 };

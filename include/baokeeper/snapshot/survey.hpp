@@ -7,7 +7,9 @@
 
 #include <chrono>
 #include <cstddef>
+#include <map>
 #include <optional>
+#include <string>
 #include <vector>
 
 namespace baokeeper::snapshot {
@@ -34,6 +36,8 @@ class StoreSurvey {
   Owner owner_;
   std::chrono::sys_seconds acknowledged_;
   std::vector<Found> found_;  // one for each cluster id, with its newest snapshot
+  std::map<std::string, std::string>
+      replaced_;  // newest key of data that a restore replaced, by id
   bool own_was_first_ = false;
   std::size_t seen_ = 0;
   std::size_t most_seen_;

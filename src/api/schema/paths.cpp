@@ -1831,6 +1831,7 @@ constexpr BackupStatusStoreCheck::BackupStatusStoreCheck(const Field* up, const 
   , failures(this, "failures")
   , reason(this, "reason")
   , message(this, "message")
+  , clusterID(this, "clusterID")
   , wantsBackup(this, "wantsBackup")
 {}
 constinit const BackupStatusStoreCheck kBackupStatusStoreCheck(nullptr, "");

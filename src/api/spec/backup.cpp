@@ -66,6 +66,7 @@ void describe(MemberTable& table, StoreCheck& check) {
   table.add(key.failures, check.failures);
   table.add(key.reason, check.reason);
   table.add(key.message, check.message);
+  table.add(key.clusterID, check.cluster_id);
   table.add(key.wantsBackup, check.wants_backup);
   table.require(!check.inputs.empty());
 }

@@ -1,6 +1,8 @@
 #include "scenario/promises/kit_promise.hpp"
 
 #include "baokeeper/api/conditions.hpp"
+#include "baokeeper/snapshot/manifest.hpp"
+#include "baokeeper/snapshot/object_key.hpp"
 
 #include <fmt/format.h>
 
@@ -45,6 +47,30 @@ bool is_any_kit_current(World& world, const kube::Object& cluster) {
            std::ranges::all_of(file.second,
                                [&world](const auto& one) { return has_todays_data(world, one); });
   });
+}
+
+bool brings_other_data(World& world, const kube::Object& cluster) {
+  const ObjectKey key = kube::key_of(cluster);
+  const kube::Object& check = kube::object_at(cluster, {"status", "backup", "storeCheck"});
+  const auto degraded = api::read_condition(kube::object_at(cluster, {"status"}), "Degraded");
+  const sim::Server* leader = world.fleet.active(key.text());
+  if (leader == nullptr || !degraded || degraded->status != api::ConditionStatus::False ||
+      check.empty() || check.contains("job") || check.contains("wantsBackup") ||
+      kube::text_at(check, {"inputs"}) == "outdated" ||
+      kube::at(cluster, {"status", "backup", "active"}).is_object()) {
+    return false;
+  }
+  const std::string prefix = snapshot::list_prefix(
+      {std::string(kube::text_at(cluster, {"spec", "backup", "target", "pathPrefix"})),
+       key.namespace_,
+       key.name});
+  std::string latest;  // keys without a label sort by their time
+  for (const auto& [name, object] : world.objects.objects()) {
+    const auto manifest =
+        name.starts_with(prefix + "2") ? snapshot::parse_manifest(object.bytes) : std::nullopt;
+    latest = manifest ? manifest->cluster_id : latest;
+  }
+  return !latest.empty() && latest != leader->data().group->cluster_id();
 }
 
 bool holds_key(const kube::Object& secret, const std::string& key) {
@@ -112,6 +138,9 @@ std::string broken_kit_promise(World& world, const ObjectKey& key) {
   }
   const bool is_current = kit_promise::is_any_kit_current(world, cluster);
   if (said->status == api::ConditionStatus::True) {
+    if (kit_promise::brings_other_data(world, cluster)) {
+      return "calls its recovery kit current, though the latest snapshot has other data";
+    }
     return is_current ? "" : "calls its recovery kit current, though none that was taken is";
   }
   const auto says = [&said](std::string_view words) {

@@ -88,11 +88,11 @@ TEST(StoreSurvey, LostDataIsFoundAgainWhenItsRestoreIsUndone) {
   EXPECT_EQ(found({taken(12, "me", "real", kAlone),
                    taken(11, "me", "mine", kBesideOther),
                    taken(2, "lost", "real", kAlone)}),
-            "2 until 2");
+            "12 until 2");
 }
 
 TEST(StoreSurvey, DataThatTheSameClusterHadBeforeItsVolumesWereLostIsOne) {
-  EXPECT_EQ(found({taken(2, "me", "real", kAlone)}), "2 until 2");
+  EXPECT_EQ(found({taken(2, "me", "real", kAlone)}), "12 until 2");
 }
 
 TEST(StoreSurvey, TheClusterThatWasThereFirstIsNotToldToRestore) {

@@ -2027,6 +2027,7 @@ struct BackupStatusStoreCheck : Block {
   Integer failures;
   Text reason;
   Text message;
+  Text clusterID;
   Flag wantsBackup;
 };
 extern const BackupStatusStoreCheck kBackupStatusStoreCheck;

@@ -37,7 +37,14 @@ api::BackupStatus passed(api::BackupStatus backup,
                          api::StoreCheck check,
                          const job::SnapshotReport& report,
                          const Observation& seen) {
+  const auto offered = backup.other_data;
   note_survey(backup, report);
+  // A person has chosen the present data, by a restore or by keeping it. Until it has a backup, a
+  // recovery kit would bring the other data back.
+  const bool was_restored = !check.cluster_id.empty() && check.cluster_id != report.cluster_id;
+  const bool was_chosen = (was_restored || (offered && !backup.other_data)) &&
+                          (!offered || offered->cluster_id != report.cluster_id);
+  check.cluster_id = report.cluster_id;
   // A restore has brought other data, or a person has kept the new. Restores and restore tests must
   // not take the last backup for one of it.
   const bool is_stale = backup.latest_snapshot && !backup.other_data &&
@@ -51,7 +58,7 @@ api::BackupStatus passed(api::BackupStatus backup,
   check.failures = 0;
   check.reason.clear();
   check.message.clear();
-  check.wants_backup = check.wants_backup || is_stale || needs_backup(backup, seen);
+  check.wants_backup = check.wants_backup || is_stale || was_chosen || needs_backup(backup, seen);
   backup.store_check = std::move(check);
   return backup;
 }
@@ -111,6 +118,9 @@ api::BackupStatus begun(api::BackupStatus backup,
                         const Observation& seen) {
   if (!backup.store_check && backup.latest_snapshot && backup.latest_snapshot->target.empty()) {
     backup.latest_snapshot->target = seen.target;  // it was taken before status named stores
+  }
+  if (check.started_at < seen.since) {
+    check.cluster_id.clear();  // nobody has chosen what a cluster has after the loss of its data
   }
   check.failures = has_changed(check, seen) ? 0 : check.failures;
   check.inputs = seen.inputs;

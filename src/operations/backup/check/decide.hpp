@@ -25,6 +25,7 @@ struct SecretState {
 struct Observation {
   std::string cluster;
   WallTime now{};
+  WallTime since{};        // when the cluster was initialized, or found its volumes again
   bool wanted = false;     // the cluster takes backups here
   bool may_begin = false;  // it has a leader, and a backup would not have to wait
   bool restoring = false;

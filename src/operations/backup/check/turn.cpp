@@ -45,6 +45,7 @@ Observation observe(const Services& services, const api::Cluster& cluster) {
   }
   const auto blocker = api::blocker(api::Action::Backup, cluster, {.takes_lock = true});
   seen.wanted = !blocker || !blocker->refused;
+  seen.since = *since;
   seen.restoring = api::is_in(api::State::Restoring, cluster);
   seen.target = object_at(cluster.spec, schema::kSpec.backup.target);
   seen.inputs = inputs_of(cluster, *since);
