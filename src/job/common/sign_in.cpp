@@ -23,6 +23,9 @@ Error told(Error why, const LoginInputs& login) {
   }
   why.message = "OpenBao does not accept the login. Check that mount " + login.mount +
                 " has role " + login.role + " (jwtAuthRole) for the Job's ServiceAccount. " +
+                (why.message.contains("invalid subject")
+                     ? "If the data is another cluster's, run kubectl baokeeper create-login. "
+                     : "") +
                 why.message;
   return why;
 }

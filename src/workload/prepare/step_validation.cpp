@@ -262,6 +262,10 @@ async::Task<bool> take_accepted_spec(Pass& pass, std::vector<api::FieldProblem> 
       put_at(accepted.spec, *said) = *value;
     }
   }
+  if (!api::validate(accepted).empty()) {
+    // Data that came back may lack the login that backups were accepted with. No pod needs them.
+    erase_at(accepted.spec, schema::kSpec.backup);
+  }
   if (!is_ours(*map, pass.cluster) || !api::validate(accepted).empty()) {
     co_return false;
   }
