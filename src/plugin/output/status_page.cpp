@@ -2,8 +2,10 @@
 
 #include "cluster_status.hpp"
 
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
@@ -148,6 +150,13 @@ std::string site_text(const api::StandbyStatus& role, Time now) {
                              : "");
 }
 
+std::string copy_text(const api::Cluster& cluster) {
+  return "of " + printable(cluster.annotation(api::kCopyOfAnnotation)) +
+         ", so its servers reach only their seal. Log in as at the original, with its root token "
+         "or its logins: " +
+         manual_page("docs/operations/drills.md#a-copy-that-is-kept");
+}
+
 std::string certificate_text(const Object& cluster, const View& view, Time now) {
   const auto end = parse_rfc3339(view.certificate_until);
   if (view.state == State::Paused) {
@@ -229,6 +238,10 @@ std::string status_page(const Seen& seen, const Style& style) {
   }
   if (const auto role = read_status(seen.cluster).standby) {
     text += paragraph("site", site_text(*role, seen.now), kIndent);
+  }
+  if (const auto cluster = api::parse_cluster(seen.cluster);
+      cluster && api::is_kept_copy(*cluster)) {
+    text += paragraph("copy", copy_text(*cluster), kIndent);
   }
   text += paragraph("backup", backup_text(seen.cluster, seen.now), kIndent);
   text += paragraph("certificate", certificate_text(seen.cluster, view, seen.now), kIndent);
