@@ -45,8 +45,12 @@ reasons:
     do: "[Check that this is the newest backup](../operations/from-a-bucket.md#an-old-kit), and take a new kit."
   NoLoginAfterRecovery:
     under: [RecoveryKitReady=False, Event]
-    means: Nobody could read the restored data in another Kubernetes cluster. Every login for people trusts only this one, or there is none, and Secret `NAME-root-token` has no token that works.
-    do: Add [a login that outlives Kubernetes](../operations/login.md#the-administrator-of-the-samples), or [put the right root token back](../recovery/other-data.md#the-root-token-of-restored-data).
+    means: Nobody could read the restored data in another Kubernetes cluster. Every login for people trusts only this one.
+    do: Add [a login that outlives Kubernetes](../operations/login.md#the-administrator-of-the-samples).
+  RootTokenLost:
+    under: [RecoveryKitReady=False, Event]
+    means: Secret `NAME-root-token` has no token that works, and people have no other login. A new recovery kit would let nobody in.
+    do: "[Put the right root token back](../recovery/other-data.md#the-root-token-of-restored-data), and keep your earlier kit until then."
   SnapshotTooOld:
     under: [Job]
     means: The latest snapshot in the recovery kit's bucket is older than the kit's schedule explains. Nothing was sent.

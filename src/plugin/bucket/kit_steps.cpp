@@ -86,6 +86,9 @@ KitStep login_step(const api::Cluster& cluster,
     step.commands.emplace_back("export BAO_ADDR=http://127.0.0.1:8200");
   }
   if (has_root_token(cluster, order)) {
+    step.words =
+        "Log in with the root token. If it was revoked, or the data came from another cluster, use "
+        "the login or token that you had for that data instead:";
     step.commands.push_back(fmt::format(
         "export BAO_TOKEN=$({} get secret {} -o jsonpath='{{.data.token}}' | base64 -d)",
         kubectl,
@@ -168,10 +171,11 @@ std::string steps_as_comment(const std::vector<KitStep>& steps) {
 std::vector<std::string> kit_caveats(const api::Cluster& cluster, const api::KitOrder& order) {
   std::vector<std::string> caveats;
   if (const auto said = api::read_condition(cluster.status, api::condition::kRecoveryKitReady);
-      said && said->reason == "NoLoginAfterRecovery") {
-    caveats.emplace_back(
-        "Status has said NoLoginAfterRecovery, so this kit may let nobody in. Keep your earlier "
-        "kit until condition RecoveryKitReady is True.");
+      said && (said->reason == "NoLoginAfterRecovery" || said->reason == "RootTokenLost")) {
+    caveats.push_back(fmt::format(
+        "Status has said {}, so this kit may let nobody in. Keep your earlier kit until condition "
+        "RecoveryKitReady is True.",
+        said->reason));
   }
   if (api::needs_earlier_kit(cluster)) {
     caveats.emplace_back(api::kKeepEarlierKit);
@@ -190,7 +194,12 @@ std::vector<std::string> kit_caveats(const api::Cluster& cluster, const api::Kit
       lacking.push_back(source.text());
     }
   }
-  if (!lacking.empty()) {
+  if (!lacking.empty() && order.name != cluster.key.name) {
+    caveats.push_back(fmt::format(
+        "The kit lacks {}. Provide the like for {}, with certificates for its own DNS names.",
+        fmt::join(lacking, ", "),
+        order.name));
+  } else if (!lacking.empty()) {
     caveats.push_back(fmt::format(
         "The kit lacks {}. Provide that again, or what generates it, such as a Certificate.",
         fmt::join(lacking, ", ")));

@@ -61,21 +61,23 @@ async::Task<bool> take_token_back(Pass& pass, kube::Object former) {
   co_return co_await pass.remove(std::move(ref), std::move(exactly));
 }
 
-/// False: it has to be tried again.
-async::Task<bool> find_token_of_data(Pass& pass, bao::Endpoint leader) {
+/// Nothing: it has to be tried again.
+async::Task<std::optional<bool>> find_token_of_data(Pass& pass, bao::Endpoint leader) {
   std::vector<std::string> names = api::former_root_tokens(pass.cluster);
   names.insert(names.begin(), api::root_token_name(pass.cluster));
   for (const std::string& name : names) {
     const SecretRead read = co_await read_secret(pass, name);
     const auto opens = co_await opens_data(pass, leader, read);
     if (!opens || (*opens && name == names.front())) {
-      co_return opens.has_value();
+      co_return opens;
     }
     if (*opens) {
-      co_return co_await take_token_back(pass, read.object);
+      pass.memory.report.kit_basis.clear();
+      const bool is_back = co_await take_token_back(pass, read.object);
+      co_return is_back ? opens : std::nullopt;
     }
   }
-  co_return true;
+  co_return false;
 }
 
 }  // namespace
@@ -117,26 +119,29 @@ async::Task<bool> put_token_aside(Pass& pass) {
   co_return co_await pass.remove(std::move(old), std::move(exactly));
 }
 
-async::Task<std::optional<bool>> root_token_works(Pass& pass, bao::Endpoint leader) {
-  SecretRead read = co_await read_secret(pass, api::root_token_name(pass.cluster));
-  co_return co_await opens_data(pass, std::move(leader), std::move(read));
+async::Task<std::optional<bool>> has_token_of_data(Pass& pass) {
+  BootstrapMemory& memory = pass.memory.bootstrap;
+  const auto leader = active_pod(pass.observe());
+  std::string data = leader ? pass.observe().servers.at(leader->ordinal).cluster_id : "";
+  // In a restore, a server may have the new tokens and still name the former cluster id.
+  if (!leader || data.empty() || api::is_in(api::State::Restoring, pass.cluster)) {
+    co_return std::nullopt;
+  }
+  if (data != memory.data_of_root_token) {
+    const auto found = co_await find_token_of_data(pass, pass.endpoint(*leader));
+    if (!found) {
+      pass.poll_after(std::chrono::seconds{10});
+      co_return std::nullopt;
+    }
+    memory.has_token_of_data = *found;
+    memory.data_of_root_token = std::move(data);
+  }
+  co_return memory.has_token_of_data;
 }
 
 async::Task<Next> step_former_tokens(Pass& pass) {
-  if (!pass.workload.initialized || api::former_root_tokens(pass.cluster).empty()) {
-    co_return Next::Continue;
-  }
-  const auto leader = active_pod(pass.observe());
-  std::string data = leader ? pass.observe().servers.at(leader->ordinal).cluster_id : "";
-  if (!leader || data.empty() || data == pass.memory.bootstrap.data_of_root_token) {
-    co_return Next::Continue;
-  }
-  const bool found = co_await find_token_of_data(pass, pass.endpoint(*leader));
-  if (found) {
-    pass.memory.bootstrap.data_of_root_token = std::move(data);
-    pass.memory.report.kit_basis.clear();
-  } else {
-    pass.poll_after(std::chrono::seconds{10});
+  if (pass.workload.initialized && !api::former_root_tokens(pass.cluster).empty()) {
+    co_await has_token_of_data(pass);
   }
   co_return Next::Continue;
 }

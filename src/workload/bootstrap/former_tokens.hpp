@@ -9,7 +9,8 @@ namespace baokeeper::workload {
 /// Moves them out of NAME-root-token. False: not done yet.
 async::Task<bool> put_token_aside(Pass& pass);
 
-/// Whether the data of `leader` knows the token in NAME-root-token. Nothing: not known.
-async::Task<std::optional<bool>> root_token_works(Pass& pass, bao::Endpoint leader);
+/// Whether NAME-root-token has a token of the leader's data; a former one that works is put back
+/// there. The answer stands for that data until BootstrapMemory forgets it. Nothing: not known.
+async::Task<std::optional<bool>> has_token_of_data(Pass& pass);
 
 }  // namespace baokeeper::workload

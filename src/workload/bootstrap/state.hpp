@@ -15,7 +15,8 @@ struct BootstrapMemory {
   Sensitive<std::string> new_root_token;  // of sys/init, for one login: its Secret need not be read
   bool root_token_gone = false;           // its Secret was not there when it was last looked for
   async::TimePoint next_token_look{};
-  std::string data_of_root_token;            // the cluster id for which former tokens were tried
+  std::string data_of_root_token;            // the cluster id for which the tokens were tried
+  bool has_token_of_data = false;            // ... and whether one of them worked
   bool start_told = false;                   // the audit knows that the initialization began
   bool completion_untold = false;            // ... and not yet that it is over
   bool returned = false;                     // with the data of an earlier cluster of this name

@@ -1,19 +1,19 @@
 #include "kit_facts.hpp"
 
 #include "../bootstrap/former_tokens.hpp"
-#include "../health/active_server.hpp"
 
-#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_from/kit_record.hpp"
 #include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 
 namespace baokeeper::workload {
 namespace {
@@ -21,8 +21,7 @@ namespace {
 using KitState = status::RecoveryKit::State;
 
 constexpr Reason kNoLoginAfterRecovery = "NoLoginAfterRecovery";
-constexpr std::string_view kKeepKit =
-    "Keep your earlier kit, because a new one would let nobody in.";
+constexpr Reason kRootTokenLost = "RootTokenLost";
 
 /// What may change the verdict between two resyncs.
 std::string kit_basis(const Pass& pass) {
@@ -90,34 +89,26 @@ async::Task<std::optional<bool>> trusts_only_this_kubernetes(Pass& pass) {
 /// Whether the root token is the only login, and its Secret does not have it: a restore of other
 /// data does not bring that along. Nothing: not known. `again`: the Secret may have changed.
 async::Task<std::optional<bool>> has_lost_its_only_login(Pass& pass, bool again) {
-  ReportMemory& memory = pass.memory.report;
   const auto& mounts = pass.memory.access.mounts;
   if (pass.cluster.self_init() || api::management(pass.cluster) == api::Management::On ||
       (mounts != nullptr && !mounts->login_issuers.empty())) {
     co_return false;
   }
-  memory.data_of_root_token = again ? "" : memory.data_of_root_token;
-  const auto leader = active_pod(pass.observe());
-  if (mounts == nullptr || !leader || api::is_in(api::State::Restoring, pass.cluster)) {
+  if (mounts == nullptr) {
     co_return std::nullopt;
   }
-  std::string data = pass.observe().servers.at(leader->ordinal).cluster_id;
-  if (data != memory.data_of_root_token) {
-    const auto works = co_await root_token_works(pass, pass.endpoint(*leader));
-    if (!works) {
-      co_return std::nullopt;
-    }
-    memory.root_token_lost = !*works;
-    memory.data_of_root_token = std::move(data);
+  if (again) {
+    pass.memory.bootstrap.data_of_root_token.clear();
   }
-  co_return memory.root_token_lost;
+  const auto works = co_await has_token_of_data(pass);
+  co_return works.transform(std::logical_not());
 }
 
 std::string way_to_root_token(const api::Cluster& cluster) {
   return fmt::format(
-      "{} Secret {} has no root token of the present data, and people have no other login. Put the "
-      "token of the former cluster there, as in {}. Then: kubectl baokeeper recovery-kit {} -n {}",
-      kKeepKit,
+      "Keep your earlier kit, because a new one would let nobody in. "
+      "Secret {} has no root token of the present data, and people have no other login. Put a "
+      "root token there, as in {}. Then: kubectl baokeeper recovery-kit {} -n {}",
       api::root_token_name(cluster),
       manual_page("docs/recovery/other-data.md#the-root-token-of-restored-data"),
       cluster.key.name,
@@ -153,8 +144,8 @@ async::Task<void> note_recovery_kit(Pass& pass) {
   // This comes first, because a new kit would take the place of the only one with that token.
   const auto before = api::read_condition(pass.cluster.status, api::condition::kRecoveryKitReady);
   const auto lost = co_await has_lost_its_only_login(pass, again);
-  if (lost.value_or(before && before->message.starts_with(kKeepKit))) {
-    kit = {KitState::NotReady, kNoLoginAfterRecovery, way_to_root_token(pass.cluster)};
+  if (lost.value_or(before && before->reason == kRootTokenLost)) {
+    kit = {KitState::NotReady, kRootTokenLost, way_to_root_token(pass.cluster)};
     co_return;
   }
   if (kit.state == KitState::NotReady && api::needs_earlier_kit(pass.cluster)) {
@@ -170,6 +161,13 @@ async::Task<void> note_recovery_kit(Pass& pass) {
            "Every login for people trusts only this Kubernetes cluster, so nobody could read the "
            "backups if it is lost. Add another login, such as a password: " +
                manual_page("docs/operations/login.md#the-administrator-of-the-samples")};
+  } else if ((!lost || (!locked_out && pass.memory.access.mounts == nullptr)) &&
+             !api::follows_peer(pass.cluster) &&
+             !(before && before->status == api::ConditionStatus::True)) {
+    // No kit becomes ready before its logins were checked.
+    kit.state = KitState::Unknown;
+    pass.memory.access.mounts_due |= pass.memory.access.mounts == nullptr;
+    pass.poll_after(std::chrono::seconds{1});
   }
 }
 

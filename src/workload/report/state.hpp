@@ -15,9 +15,7 @@ struct ReportMemory {
   std::set<int> served;    // ordinals that were Ready while this process ran
   std::string unwritten;   // why status could not be written last, once that is told
   status::RecoveryKit kit;
-  std::string kit_basis;           // what `kit` was judged by
-  std::string data_of_root_token;  // the cluster id for which root_token_lost holds
-  bool root_token_lost = false;
+  std::string kit_basis;  // what `kit` was judged by
 };
 
 }  // namespace baokeeper::workload
