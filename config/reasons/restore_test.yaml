@@ -64,6 +64,10 @@ reasons:
       The cluster is [a copy](../operations/drills.md#a-copy-must-be-isolated), so its servers reach only their seal, although
       `spec.network` allows more. A copy of volumes does not reach a cloud seal before you name its networks.
     do: If the original is off for good, remove the annotation `openbao.org/copy-of`. Otherwise set the annotation that the message names.
+  CopyNotIsolated:
+    under: [Degraded=True, Stalled=True, Event]
+    means: The volumes were [copied from another namespace](../operations/return.md#into-another-namespace), and nothing proves that their servers cannot act as the original. None starts.
+    do: Put right what the message names, or set the annotation in it. The operator checks again by itself.
   RestoreTestStarted:
     under: [Event]
     means: &RestoreTestStarted A test began, ended in this way, or cannot begin.

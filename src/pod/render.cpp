@@ -156,6 +156,7 @@ Result<Done> render_all(const RenderOptions& options) {
       std::fprintf(stderr, "baokeeper pod render: %s\n", made.error().message.c_str());
     }
   }
+  await_own_namespace(options.namespace_file, environment("POD_NAMESPACE"));
   const auto permitted = await_permission(options, environment("HOSTNAME"));
   if (!permitted) {
     return permitted;

@@ -7,6 +7,7 @@
 
 #include <chrono>
 #include <csignal>
+#include <cstdio>
 #include <filesystem>
 #include <fstream>
 #include <thread>
@@ -42,6 +43,23 @@ bool is_empty(const std::string& directory) {
 Naming naming_in(const std::string& members_file, const std::string& name) {
   const auto text = read_file(members_file);
   return naming_of(text ? *text : "", name);
+}
+
+void await_own_namespace(const std::string& file, const std::string& own) {
+  const auto is_copied = [&] {
+    const auto written_for = read_file(file);
+    return written_for && *written_for != own;
+  };
+  if (own.empty() || !is_copied()) {
+    return;
+  }
+  std::fputs(
+      "baokeeper pod render: this pod was copied from another namespace, so its server waits for "
+      "the operator. See the status of the OpenBaoCluster in this namespace.\n",
+      stderr);
+  while (is_copied()) {
+    std::this_thread::sleep_for(kLook);
+  }
 }
 
 Result<Done> await_permission(const RenderOptions& options, const std::string& name) {

@@ -18,6 +18,9 @@ bool is_empty(const std::string& directory);
 /// What the file says of the server; none where it cannot be read.
 Naming naming_in(const std::string& members_file, const std::string& name);
 
+/// Returns once `file` does not name another namespace than `own`.
+void await_own_namespace(const std::string& file, const std::string& own);
+
 /// Done: it may start, and is held (hold.hpp) unless it is new. Conflict: the volume is empty and
 /// nobody named it; the kubelet shows that and starts the program again, which then waits for the
 /// name. That run gives Conflict only after RenderOptions::report_again_after.

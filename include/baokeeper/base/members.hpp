@@ -15,6 +15,10 @@ inline constexpr std::string_view kMembersFile = "/etc/bao/members/members";
 inline constexpr std::string_view kHungLeaderKey = "hung-leader";
 inline constexpr std::string_view kOnlyReport = "Report";
 
+/// Another key: the namespace that the operator wrote the ConfigMap for. Where a backup tool has
+/// copied it and the pods into another one, no server starts before the operator has isolated it.
+inline constexpr std::string_view kNamespaceKey = "namespace";
+
 /// Follows the name of one that joins without a vote.
 inline constexpr std::string_view kNonVoterMark = ":non-voter";
 /// Follows the name of one that waits until its name stands there without this mark.

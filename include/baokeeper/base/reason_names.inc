@@ -114,6 +114,7 @@
 "ContainerCreating",
 "ContainerStatusUnknown",
 "CopyIsolated",
+"CopyNotIsolated",
 "CrashLoopBackOff",
 "CrashedLately",
 "CreateContainerConfigError",

@@ -20,6 +20,8 @@ struct RenderOptions {
   std::string members;         // who may start on an empty data directory; "" = everybody
   std::string hold_file;  // until when the readiness probe says "not yet"; REQUIRED with members
   std::string report = "/dev/termination-log";  // see base/render_report.hpp
+  /// Names the namespace that the pod was made for (base/members.hpp).
+  std::string namespace_file = "/etc/bao/members/namespace";
   std::string hosts_file =
       "/etc/hosts";  // where the kubelet writes the pod's address, should POD_IP be empty
   /// After so long, a container that waits for its name ends and reports again. The kubelet may
@@ -39,8 +41,8 @@ Result<std::string> render_configuration(std::string template_text,
                                          const std::optional<std::string>& self_init,
                                          const PodFacts& facts);
 
-/// The whole command; environment HOSTNAME and POD_IP. Gives the exit code; what went wrong is said
-/// on stderr.
+/// The whole command; environment HOSTNAME, POD_NAMESPACE and POD_IP. Gives the exit code; what
+/// went wrong is said on stderr.
 int render(const RenderOptions& options);
 
 }  // namespace baokeeper::pod

@@ -5,7 +5,6 @@
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
-#include "baokeeper/base/isolation_report.hpp"
 #include "baokeeper/resources/isolation.hpp"
 
 namespace baokeeper::operations::restore {
@@ -16,22 +15,6 @@ kube::Ref canary_ref(const kube::Resource& resource, const api::Restore& restore
 }
 
 }  // namespace
-
-IsolationView::Finding finding_of(const kube::Object& pod) {
-  using Finding = IsolationView::Finding;
-  for (const auto& entry : kube::array_at(pod, {"status", "initContainerStatuses"})) {
-    const auto* container = entry.if_object();
-    if (container == nullptr || kube::text_at(*container, {"name"}) != isolation::kContainer) {
-      continue;
-    }
-    const auto said = kube::text_at(*container, {"state", "terminated", "message"});
-    if (said == isolation::kBlocked) {
-      return Finding::Blocked;
-    }
-    return said == isolation::kOpen ? Finding::Open : Finding::NoCanary;
-  }
-  return Finding::None;
-}
 
 void observe_canary(const kube::Object& pod, IsolationView& view) {
   view.canary_exists = !kube::is_deleting(pod);
@@ -61,7 +44,7 @@ IsolationView observe_isolation(const kube::Store& store, const api::Restore& re
     view.port_open_to_all = resources::port_open_to_all(target);
   }
   if (const auto* pod = store.find(kube::kPods, {canary.namespace_, api::pod_name(target, 0)})) {
-    view.finding = finding_of(kube::Store::parse(*pod));
+    view.finding = resources::isolation_finding(kube::Store::parse(*pod));
   }
   return view;
 }
@@ -73,7 +56,7 @@ async::Task<Result<Observation>> ask_isolation(kube::Api& api,
   kube::Ref server{kube::kPods, {target.key.namespace_, api::pod_name(target, 0)}};
   const auto pod = co_await api.get(std::move(server));
   CO_RETURN_IF_ERROR(pod);
-  seen.isolation.finding = finding_of(*pod);
+  seen.isolation.finding = resources::isolation_finding(*pod);
   const kube::Object& labels = kube::object_at(*pod, {"metadata", "labels"});
   kube::ListOptions options;
   do {

@@ -13,8 +13,6 @@
 
 namespace baokeeper::operations::restore {
 
-/// What the pod's init container has found.
-IsolationView::Finding finding_of(const kube::Object& pod);
 void observe_canary(const kube::Object& pod, IsolationView& view);
 
 /// Without other_policies.

@@ -6,7 +6,6 @@
 
 #include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/exposure.hpp"
-#include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/kube/list_whole.hpp"
@@ -52,8 +51,8 @@ CopyView observe_copy(const kube::Store& store,
     const kube::Object pod = kube::Store::parse(*cached);
     view.checker_exists = !kube::is_deleting(pod);
     const auto phase = kube::text_at(pod, {"status", "phase"});
-    view.proof.finding =
-        !phase.empty() && phase != "Pending" ? finding_of(pod) : IsolationView::Finding::None;
+    view.proof.finding = !phase.empty() && phase != "Pending" ? resources::isolation_finding(pod)
+                                                              : IsolationView::Finding::None;
     if (const auto trouble = trouble_of(pod)) {
       view.proof.canary_trouble = trouble->sentence;
     }
@@ -97,16 +96,10 @@ async::Task<Result<CopyView>> ask_copy(kube::Api& api,
   const auto policies =
       co_await kube::list_whole(api, kube::kNetworkPolicies, copy.key.namespace_, std::string());
   CO_RETURN_IF_ERROR(policies);
-  kube::Object labels = object_at(copy.spec, schema::kSpec.podMetadata.labels);
-  for (const auto& label : api::server_labels(copy.key.name)) {
-    labels[label.key()] = label.value();
-  }
+  view.proof.other_policies = resources::other_egress_policies(copy, policies->items);
   for (const auto& policy : policies->items) {
-    std::string name = kube::key_of(policy).name;
-    if (name == api::network_policy_name(copy)) {
+    if (kube::key_of(policy).name == api::network_policy_name(copy)) {
       view.policy_isolates = !kube::annotation_of(policy, api::kCopyOfAnnotation).empty();
-    } else if (resources::allows_egress(policy, labels)) {
-      view.proof.other_policies.push_back(std::move(name));
     }
   }
   co_return view;

@@ -8,6 +8,7 @@
 
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/job/restore_report.hpp"
+#include "baokeeper/resources/isolation.hpp"
 #include "baokeeper/resources/restore_job.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/server_set.hpp"
@@ -59,7 +60,7 @@ struct ClusterView {
 
 /// Whether a Disposable cluster is isolated: isolation.hpp.
 struct IsolationView {
-  enum class Finding { None, Blocked, Open, NoCanary };
+  using Finding = resources::IsolationFinding;
 
   bool required = false;
   std::optional<int> port_open_to_all;  // by its own NetworkPolicy

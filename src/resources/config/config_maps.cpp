@@ -35,7 +35,8 @@ Object self_init_map(const api::Cluster& cluster, const std::string& text) {
 Object members_map(const Inputs& inputs) {
   Object object =
       new_object(kube::kConfigMaps, inputs.cluster, api::members_map_name(inputs.cluster));
-  object["data"] = {{api::kMembersKey, inputs.members}};
+  object["data"] = {{api::kMembersKey, inputs.members},
+                    {kNamespaceKey, inputs.cluster.key.namespace_}};
   if (!inputs.join.empty()) {
     object["data"].as_object()[api::kJoinKey] = inputs.join;
   }

@@ -42,20 +42,20 @@ Object proof_labels(const api::Cluster& cluster, std::string_view component) {
   return labels;
 }
 
-std::string check_name(const api::Restore& restore, std::string_view part) {
+std::string check_name(const CheckOwner& owner, std::string_view part) {
   constexpr std::size_t kDigits = 8;
   // Not a digit at the end: it would look like a server's pod.
-  return bounded_name_with(restore.cluster().name,
-                           "-" + sha256_hex(restore.uid).substr(0, kDigits) + std::string(part));
+  return bounded_name_with(owner.cluster_name,
+                           "-" + sha256_hex(owner.uid).substr(0, kDigits) + std::string(part));
 }
 
-Object canary_object(const kube::Resource& resource, const api::Restore& restore, Object metadata) {
-  metadata["name"] = canary_name(restore);
-  metadata["namespace"] = restore.key.namespace_;
-  metadata["ownerReferences"] = array{Object{{"apiVersion", kube::kOpenBaoRestores.api_version()},
-                                             {"kind", kube::kOpenBaoRestores.kind},
-                                             {"name", restore.key.name},
-                                             {"uid", restore.uid}}};
+Object canary_object(const kube::Resource& resource, const CheckOwner& owner, Object metadata) {
+  metadata["name"] = canary_name(owner);
+  metadata["namespace"] = owner.key.namespace_;
+  metadata["ownerReferences"] = array{Object{{"apiVersion", owner.resource.api_version()},
+                                             {"kind", owner.resource.kind},
+                                             {"name", owner.key.name},
+                                             {"uid", owner.uid}}};
   return {{"apiVersion", resource.api_version()},
           {"kind", resource.kind},
           {"metadata", std::move(metadata)}};
@@ -81,10 +81,10 @@ Object checking_container(const Inputs& inputs, const std::string& canary) {
 Object check_port(int port) { return {{"port", port}, {"protocol", "TCP"}}; }
 
 /// `labels` are the canary's, and `from` those of the pod that checks.
-Object canary_policy(const api::Restore& restore, const Object& labels, const Object& from) {
+Object canary_policy(const CheckOwner& owner, const Object& labels, const Object& from) {
   Object metadata;
   metadata["labels"] = labels;
-  Object policy = canary_object(kube::kNetworkPolicies, restore, std::move(metadata));
+  Object policy = canary_object(kube::kNetworkPolicies, owner, std::move(metadata));
   Object copy;
   kube::make_at(copy, {"podSelector"})["matchLabels"] = from;
   array ports{check_port(isolation::kAllowedPort), check_port(isolation::kForbiddenPort)};
@@ -97,11 +97,11 @@ Object canary_policy(const api::Restore& restore, const Object& labels, const Ob
 
 /// A policy of its own: kube-router lets a connection out that an ingress rule of the same policy
 /// would let in.
-Object checker_policy(const api::Restore& restore, const Object& labels, const Object& to) {
+Object checker_policy(const CheckOwner& owner, const Object& labels, const Object& to) {
   Object metadata;
   metadata["labels"] = labels;
-  Object policy = canary_object(kube::kNetworkPolicies, restore, std::move(metadata));
-  kube::make_at(policy, {"metadata"})["name"] = checker_name(restore);
+  Object policy = canary_object(kube::kNetworkPolicies, owner, std::move(metadata));
+  kube::make_at(policy, {"metadata"})["name"] = checker_name(owner);
   Object canary;
   kube::make_at(canary, {"podSelector"})["matchLabels"] = to;
   Object& spec = kube::make_at(policy, {"spec"});
@@ -112,10 +112,10 @@ Object checker_policy(const api::Restore& restore, const Object& labels, const O
   return policy;
 }
 
-Object canary_pod(const Inputs& inputs, const api::Restore& restore, const Object& labels) {
+Object canary_pod(const Inputs& inputs, const CheckOwner& owner, const Object& labels) {
   const auto& cluster = inputs.cluster;
   Object pod = canary_object(
-      kube::kPods, restore, short_lived_metadata(cluster, api::kCanaryContainer, labels, {}));
+      kube::kPods, owner, short_lived_metadata(cluster, api::kCanaryContainer, labels, {}));
   Object spec{{"automountServiceAccountToken", false},
               {"enableServiceLinks", false},
               {"restartPolicy", "Never"},
@@ -177,71 +177,44 @@ bool came_with_volumes(const api::Cluster& cluster) {
   return api::is_kept_copy(cluster) && cluster.annotation(api::kCopyByAnnotation).empty();
 }
 
-/// Of a metav1.LabelSelector's matchExpressions. One that cannot be read counts as met.
-bool meets_expression(const Object& expression, const Object& labels) {
-  const auto* value = labels.if_contains(kube::text_at(expression, {"key"}));
-  const auto& values = kube::array_at(expression, {"values"});
-  const bool listed = value != nullptr && std::ranges::find(values, *value) != values.end();
-  const auto relation = kube::text_at(expression, {"operator"});
-  if (relation == "In" || relation == "NotIn") {
-    return listed == (relation == "In");
-  }
-  if (relation == "Exists" || relation == "DoesNotExist") {
-    return (value != nullptr) == (relation == "Exists");
-  }
-  return true;
-}
-
-bool selects_labels(const Object& selector, const Object& labels) {
-  return kube::contains(labels, kube::object_at(selector, {"matchLabels"})) &&
-         std::ranges::all_of(kube::array_at(selector, {"matchExpressions"}),
-                             [&labels](const kube::json::value& expression) {
-                               return !expression.is_object() ||
-                                      meets_expression(expression.get_object(), labels);
-                             });
-}
-
-bool is_dns_port(const kube::json::value& entry) {
-  constexpr int kDns = 53;
-  constexpr int kDnsOfOpenShift = 5353;
-  const auto* port = entry.if_object();
-  const auto number = port == nullptr ? 0 : kube::number_at(*port, {"port"});
-  return (number == kDns || number == kDnsOfOpenShift) && !port->contains("endPort");
-}
-
-bool is_only_for_dns(const kube::json::value& rule) {
-  if (!rule.is_object()) {
-    return false;
-  }
-  const auto& ports = kube::array_at(rule.get_object(), {"ports"});
-  return !ports.empty() && std::ranges::all_of(ports, is_dns_port);
-}
-
 }  // namespace
 
-std::string canary_name(const api::Restore& restore) { return check_name(restore, "-canary"); }
+CheckOwner::CheckOwner(const api::Restore& restore)
+    : resource(kube::kOpenBaoRestores),
+      key(restore.key),
+      uid(restore.uid),
+      cluster_name(restore.cluster().name) {}
 
-std::string checker_name(const api::Restore& restore) { return check_name(restore, "-check"); }
+CheckOwner::CheckOwner(const api::Cluster& cluster)
+    : resource(kube::kOpenBaoClusters),
+      key(cluster.key),
+      uid(cluster.uid),
+      cluster_name(cluster.key.name) {}
+
+std::string canary_name(const CheckOwner& owner) { return check_name(owner, "-canary"); }
+
+std::string checker_name(const CheckOwner& owner) { return check_name(owner, "-check"); }
 
 std::vector<Desired> canary_objects(const Inputs& inputs, const api::Restore& restore) {
+  const CheckOwner owner(restore);
   const Object labels = canary_labels(inputs.cluster);
   return {sealed(kube::kNetworkPolicies,
-                 canary_policy(restore, labels, api::base_labels(inputs.cluster.key.name))),
-          sealed(kube::kPods, canary_pod(inputs, restore, labels))};
+                 canary_policy(owner, labels, api::base_labels(inputs.cluster.key.name))),
+          sealed(kube::kPods, canary_pod(inputs, owner, labels))};
 }
 
 std::vector<Desired> proof_objects(const Inputs& inputs,
-                                   const api::Restore& restore,
+                                   const CheckOwner& owner,
                                    const std::string& canary) {
   const Object of_canary = proof_labels(inputs.cluster, api::kCanaryContainer);
   const Object of_checker = proof_labels(inputs.cluster, isolation::kContainer);
   if (canary.empty()) {
-    return {sealed(kube::kNetworkPolicies, checker_policy(restore, of_checker, of_canary)),
-            sealed(kube::kNetworkPolicies, canary_policy(restore, of_canary, of_checker)),
-            sealed(kube::kPods, canary_pod(inputs, restore, of_canary))};
+    return {sealed(kube::kNetworkPolicies, checker_policy(owner, of_checker, of_canary)),
+            sealed(kube::kNetworkPolicies, canary_policy(owner, of_canary, of_checker)),
+            sealed(kube::kPods, canary_pod(inputs, owner, of_canary))};
   }
-  Object pod = canary_pod(inputs, restore, of_checker);
-  kube::make_at(pod, {"metadata"})["name"] = checker_name(restore);
+  Object pod = canary_pod(inputs, owner, of_checker);
+  kube::make_at(pod, {"metadata"})["name"] = checker_name(owner);
   kube::make_at(pod, {"spec"})["initContainers"] = array{checking_container(inputs, canary)};
   return {sealed(kube::kPods, std::move(pod))};
 }
@@ -285,14 +258,6 @@ std::optional<int> port_open_to_all(const api::Cluster& cluster) {
     }
   }
   return std::nullopt;
-}
-
-bool allows_egress(const Object& policy, const Object& labels) {
-  const auto& types = kube::array_at(policy, {"spec", "policyTypes"});
-  const bool of_egress =
-      types.empty() || std::ranges::find(types, kube::json::value("Egress")) != types.end();
-  return of_egress && selects_labels(kube::object_at(policy, {"spec", "podSelector"}), labels) &&
-         !std::ranges::all_of(kube::array_at(policy, {"spec", "egress"}), is_only_for_dns);
 }
 
 }  // namespace baokeeper::resources

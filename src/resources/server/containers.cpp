@@ -215,6 +215,7 @@ Object render_container(const Inputs& inputs) {
       {"args", texts(args)},
       {"env",
        kube::json::array{from_field("HOSTNAME", "metadata.name"),
+                         from_field("POD_NAMESPACE", "metadata.namespace"),
                          from_field("POD_IP", "status.podIP")}},
       {"volumeMounts", std::move(mounts)},
       {"securityContext", locked_down(true)}};

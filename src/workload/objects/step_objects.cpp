@@ -5,6 +5,7 @@
 #include "../bootstrap/init_values.hpp"
 #include "../bootstrap/old_servers.hpp"
 #include "../raft/decide_members.hpp"
+#include "../return/copied_volumes.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
@@ -316,7 +317,8 @@ async::Task<Next> step_objects(Pass& pass) {
     const bool is_set =
         object.ref.resource == kube::kStatefulSets && needed != NeededWrite::Foreign;
     const bool unknown = !knows_credentials(pass) && is_of_pods(pass.cluster, object.ref);
-    if (unknown || (is_set && !prerequisites_met(pass))) {
+    if (unknown || (is_set && !prerequisites_met(pass)) ||
+        awaits_isolation(pass, object.ref, *desired)) {
       pass.objects.held_back = true;
       continue;
     }

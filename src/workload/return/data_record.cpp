@@ -223,6 +223,7 @@ std::optional<DataRecord> record_on(const kube::Object& claim) {
   record.status = kube::object_at(from, {"status"});
   record.unseal = kube::object_at(from, {"unseal"});
   record.earlier_release = kube::object_at(from, {"earlierRelease"});
+  record.cluster = kube::text_at(from, {"cluster"});
   record.copy_of = kube::text_at(from, {"copyOf"});
   record.restoring = kube::flag_at(from, {"restoring"});
   constexpr std::int64_t kHighestSerial = std::int64_t{1} << 53;
@@ -257,6 +258,9 @@ std::string record_text(const DataRecord& record) {
   if (!record.earlier_release.empty()) {
     object["earlierRelease"] = record.earlier_release;
   }
+  if (!record.cluster.empty()) {
+    object["cluster"] = record.cluster;
+  }
   if (!record.copy_of.empty()) {
     object["copyOf"] = record.copy_of;
   }
@@ -284,6 +288,7 @@ std::optional<DataRecord> wanted_record(const api::Cluster& cluster,
   DataRecord record;
   record.uids = uids_of_data(cluster, workload.former_uids);
   record.unseal = recorded_unseal(cluster, workload, before);
+  record.cluster = cluster.key.text();
   record.copy_of = api::is_kept_copy(cluster) ? cluster.annotation(api::kCopyOfAnnotation) : "";
   record.restoring = cluster.deleting && !awaits_snapshot &&
                      !cluster.annotation(api::kRestoreHoldAnnotation).empty();

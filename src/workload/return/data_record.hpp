@@ -27,6 +27,7 @@ struct DataRecord {
   kube::Object status;            // the parts of it that the data depends on
   kube::Object unseal;            // spec.unseal that the data has
   kube::Object earlier_release;   // of before an unfinished upgrade whose way back is open
+  std::string cluster;            // NAMESPACE/NAME of the last of them; "" in earlier records
   std::string copy_of;            // the original, if the data is that of a kept copy
   bool restoring = false;         // the cluster was deleted while a restore held it
 

@@ -147,8 +147,8 @@ async::Task<bool> step_return(Pass& pass) {
   if (!remains) {
     co_return !pass.error && pass.problems.current().size() == problems;
   }
-  const bool marked = co_await mark_if_copied(pass, *claims);
-  if (marked) {
+  const bool may_start = co_await isolate_if_copied(pass, claims->front(), remains->record);
+  if (may_start) {
     co_await begin_return(pass, std::move(*remains));
   }
   co_return false;

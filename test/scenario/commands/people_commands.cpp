@@ -1,5 +1,6 @@
 #include "scenario/commands/people_commands.hpp"
 
+#include "scenario/promises/least_rights.hpp"
 #include "scenario/reading.hpp"
 #include "scenario/refusal.hpp"
 #include "scenario/stage.hpp"
@@ -7,6 +8,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <regex>
 #include <stdexcept>
 #include <utility>
 
@@ -87,6 +89,7 @@ std::optional<std::string> PeopleCommands::perform(const std::string& name,
       {"lose-namespace", &PeopleCommands::lose_namespace},
       {"velero-restore", &PeopleCommands::restore},
       {"velero", &PeopleCommands::velero},
+      {"copied-from", &PeopleCommands::copied_from},
   };
   const auto found = commands.find(name);
   return found == commands.end() ? std::nullopt : std::optional((this->*found->second)(arguments));
@@ -180,6 +183,27 @@ std::string PeopleCommands::velero(Arguments& arguments) {
     trace += stage_.perform("run 1s");
   }
   return trace + stage_.perform("velero-restore " + only);
+}
+
+/// copied-from NAMESPACE: the volumes and pods are as if a backup tool had brought them from there.
+std::string PeopleCommands::copied_from(Arguments& arguments) {
+  const Invariants::ByHand person(invariants_);
+  const std::string from = rest_of(arguments);
+  const std::regex own(fmt::format(R"(([."]){}(\.svc|/))", World::kNamespace));
+  const auto rewrite = [&](kube::Object& object) {
+    kube::Object& annotations = kube::make_at(object, {"metadata", "annotations"});
+    for (auto& entry : annotations) {
+      entry.value() =
+          std::regex_replace(std::string(entry.value().as_string()), own, "$1" + from + "$2");
+    }
+    annotations[kCopiedFrom] = from;
+  };
+  for (const kube::Resource& kind : {kube::kPersistentVolumeClaims, kube::kPods}) {
+    for (const auto& object : world_.server.store().list(kind, World::kNamespace)) {
+      world_.server.edit({kind, kube::key_of(*object)}, rewrite, {}, "somebody");
+    }
+  }
+  return {};
 }
 
 }  // namespace baokeeper::scenario

@@ -38,6 +38,7 @@ class PeopleCommands {
   std::string lose_namespace(Arguments& arguments);
   std::string restore(Arguments& arguments);
   std::string velero(Arguments& arguments);
+  std::string copied_from(Arguments& arguments);
 
   Stage& stage_;
   World& world_;

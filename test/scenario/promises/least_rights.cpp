@@ -93,9 +93,40 @@ bool is_of_living_stranger(World& world, const kube::Object& restore, const kube
          kube::flag_at(live, {"status", "initialized"});
 }
 
+void check_copied_volumes(World& world, const sim::Request& request) {
+  const std::string& space = request.ref.key.namespace_;
+  const auto claim = world.server.object(
+      {kube::kPersistentVolumeClaims, {space, "data-" + request.ref.key.name + "-0"}});
+  const std::string from(kube::annotation_of(claim, kCopiedFrom));
+  const std::string name(kube::label_of(request.body, api::kClusterLabel));
+  const auto pod = world.server.object({kube::kPods, {space, request.ref.key.name + "-0"}});
+  if (!kube::annotation_of(pod, kCopiedFrom).empty()) {
+    breach(world, request.ref.text() + " takes over a pod with the original's addresses");
+  }
+  if (from.empty() || world.server.object({kube::kOpenBaoClusters, {from, name}}).empty()) {
+    return;
+  }
+  const auto cluster = world.server.object({kube::kOpenBaoClusters, {space, name}});
+  if (kube::annotation_of(cluster, "openbao.org/copy-of").empty() &&
+      !kube::flag_at(cluster, {"status", "initialized"})) {
+    breach(world, request.ref.text() + " starts a copy as if it were the original");
+  }
+  if (kube::annotation_of(cluster, "openbao.org/accept-copy-risk") == space) {
+    return;
+  }
+  for (const auto& policy : world.server.store().list(kube::kNetworkPolicies, space)) {
+    if (!kube::annotation_of(*policy, sim::kIgnoredPolicies).empty()) {
+      breach(world, request.ref.text() + " starts a copy where network policies are not enforced");
+    }
+  }
+}
+
 }  // namespace
 
 void check_rights(World& world, const sim::Request& request) {
+  if (request.ref.resource == kube::kStatefulSets && request.verb == sim::Verb::Apply) {
+    check_copied_volumes(world, request);
+  }
   if (request.ref.resource == kube::kRoles) {
     check_role(world, request);
   }

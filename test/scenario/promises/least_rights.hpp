@@ -5,8 +5,10 @@
 // - in a namespace of --access-namespaces the operator asks only for what access_rights.txt lists
 // - a server gets the data of another cluster that exists only while its policies let it reach
 //   nothing but DNS, the API server, its peers and its seal, unless the restore says otherwise
+// - no server starts on volumes of another cluster that exists where policies are not enforced,
+//   unless a person has accepted that risk, and no pod that came with them is taken over
 // - no status and no Event has an audit entry, of which each server that fails leaves one in its
-// log
+//   log
 //
 // Breaches go to the fleet's monitor, as those of invariants.hpp do.
 #pragma once
@@ -17,6 +19,9 @@
 #include <string_view>
 
 namespace baokeeper::scenario {
+
+/// On volumes and pods: the namespace that a story has copied them from.
+inline constexpr std::string_view kCopiedFrom = "simulation/copied-from";
 
 /// A request of the operator to the API server.
 void check_rights(World& world, const sim::Request& request);

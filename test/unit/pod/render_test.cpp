@@ -144,6 +144,23 @@ TEST_F(PermissionTest, AServerWithDataStartsAndIsHeld) {
   EXPECT_TRUE(std::filesystem::exists(path("hold")));
 }
 
+TEST_F(PermissionTest, APodThatWasCopiedIntoAnotherNamespaceWaitsForTheOperator) {
+  write("data/vault.db", "x");
+  write("namespace", "prod");
+  options.namespace_file = path("namespace");
+  options.members.clear();  // as for a read replica
+  Forked copied(path("output"), [&] {
+    setenv("POD_NAMESPACE", "test", 1);
+    return render(options);
+  });
+  ASSERT_TRUE(comes_true([&] { return read("output").contains("copied from another namespace"); }));
+  EXPECT_FALSE(std::filesystem::exists(path("rendered/config.hcl")));
+  write("new", "test");
+  std::filesystem::rename(path("new"), path("namespace"));
+  EXPECT_EQ(copied.wait(), 0);
+  EXPECT_TRUE(std::filesystem::exists(path("rendered/config.hcl")));
+}
+
 TEST_F(PermissionTest, AnEmptyVolumeIsToldOnceAndThenWaitsForTheName) {
   EXPECT_NE(refused().find("the volume of c-0 is empty"), std::string::npos);
   EXPECT_EQ(read("report"), "EmptyVolume");

@@ -22,6 +22,10 @@ inline constexpr std::string_view kCopyByAnnotation = "openbao.org/copy-by";
 /// On the cluster: "true" where a person has said that it is to be a copy.
 inline constexpr std::string_view kCopyIntendedAnnotation = "openbao.org/copy-intended";
 
+/// On a cluster with copied volumes: its namespace, where a person lets it start although its
+/// isolation is not proven. A copy in another namespace does not inherit that approval.
+inline constexpr std::string_view kAcceptCopyRiskAnnotation = "openbao.org/accept-copy-risk";
+
 bool is_kept_copy(const Cluster& cluster);
 /// Whether spec.network lets the servers reach more than their seal.
 bool asks_for_egress(const Cluster& cluster);
