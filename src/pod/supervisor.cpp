@@ -16,6 +16,7 @@
 #include "watched_files.hpp"
 
 #include "baokeeper/base/result.hpp"
+#include "baokeeper/pod/survivor.hpp"
 
 #include <chrono>
 #include <csignal>
@@ -310,6 +311,13 @@ int supervise(const SupervisorOptions& options) {
   }
   const char* name = std::getenv("HOSTNAME");
   await_turn(options.members, options.data_directory, name == nullptr ? "" : name);
+  const char* space = std::getenv("BAO_K8S_NAMESPACE");
+  const auto renamed = rename_moved_voter(
+      options.data_directory, name == nullptr ? "" : name, space == nullptr ? "" : space);
+  if (!renamed || *renamed) {
+    say(renamed ? "the data comes from another namespace, so Raft gets this server's new address"
+                : renamed.error().message);
+  }
   sit_out_election(options);
   make_audit_files(audit_files_in_environment());
   const Signals signals;

@@ -3,6 +3,7 @@
 #include "atomic_file.hpp"
 #include "countdown.hpp"
 #include "descriptor.hpp"
+#include "raft_log/moved_voter.hpp"
 #include "start_permission.hpp"
 
 #include "baokeeper/pod/raft_files.hpp"
@@ -188,6 +189,27 @@ int end_with(const Result<VolumeReport>& report, const std::string& file) {
 int survey(const SurveyOptions& options) {
   Databases files;
   return end_with(open_volume(options, files), options.report);
+}
+
+Result<bool> rename_moved_voter(const std::string& data_directory,
+                                const std::string& server,
+                                const std::string& own_namespace) {
+  const std::string path = data_directory + "/raft/peers.json";
+  Databases files;
+  if (own_namespace.empty() || read_file(path) || !open_volume({data_directory}, files)) {
+    return false;  // the server says what is wrong with its files
+  }
+  const std::string peers =
+      peers_of_moved_voter(files[0].bytes(), files[1].bytes(), server, own_namespace);
+  if (peers.empty()) {
+    return false;
+  }
+  const auto written = write_synced(path + ".new", {{peers, {}}});
+  RETURN_IF_ERROR(written);
+  if (::rename((path + ".new").c_str(), path.c_str()) != 0) {
+    return system_error("cannot create " + path);
+  }
+  return true;
 }
 
 int save(const SaveOptions& options) {

@@ -21,7 +21,7 @@ class Renamed(LiveStory):
         made = api.create({"kind": kind, "metadata": {**metadata, "namespace": namespace}, **kept})
         return found["metadata"]["uid"], made["metadata"]["uid"]
 
-    def restore(self, namespace):
+    def restore(self, namespace, replicas=3):
         api.create({"kind": "Namespace", "metadata": {"name": namespace}})
         for name in self.vault.claims():
             old, new = self.copy("PersistentVolumeClaim", name, namespace)
@@ -30,7 +30,7 @@ class Renamed(LiveStory):
             self.copy("Secret", self.vault.name + suffix, namespace)
         restored = Cluster(namespace, self.vault.name)
         self.addCleanup(restored.change, deletionPolicy="DeleteAll")
-        return restored.create(3)
+        return restored.create(replicas)
 
     def test_raft_gets_the_new_names(self):
         self.vault.create(3).wait_running()
@@ -51,6 +51,21 @@ class Renamed(LiveStory):
         recovering.wait_over(restored)
         restored.wait_running()
         restored.wait_voters(3)
+        self.assertEqual(restored.read(restored.leader_endpoint(), "kept"), "yes")
+
+    def test_single_server_takes_its_new_name_and_can_be_joined(self):
+        self.vault.create(1).wait_running()
+        self.vault.write(self.vault.leader_endpoint(), "kept", "yes")
+        self.vault.delete()
+        self.vault.wait_gone()
+        restored = self.restore(f"{self.vault.namespace}-b", replicas=1)
+        restored.wait_running()
+
+        restored.change(replicas=3)
+        restored.wait_voters(3)
+        restored.kill_pod(restored.pod(0))  # the next leader has to call it by that name
+        restored.wait_running_pods(3)
+        restored.wait_following()
         self.assertEqual(restored.read(restored.leader_endpoint(), "kept"), "yes")
 
 

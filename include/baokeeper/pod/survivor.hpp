@@ -3,6 +3,8 @@
 // code, and writes a base/volume_report.hpp, or else a sentence, to `report`.
 #pragma once
 
+#include "baokeeper/base/result.hpp"
+
 #include <chrono>
 #include <string>
 
@@ -31,5 +33,11 @@ struct SaveOptions {
 /// grown since. So it refuses one that holds anything but an unfinished copy, and only repeats its
 /// report where this request has finished.
 int save(const SaveOptions& options);
+
+/// For `pod run`, before the server starts: writes the peers.json of moved_voter.hpp, if there is
+/// one and nobody else has written one. True: it did.
+Result<bool> rename_moved_voter(const std::string& data_directory,
+                                const std::string& server,
+                                const std::string& own_namespace);
 
 }  // namespace baokeeper::pod
