@@ -43,10 +43,14 @@ Object read_budget(const api::Cluster& cluster) {
 
 std::string read_settings(const Inputs& inputs) {
   const api::Cluster replicas = api::as_read_replicas(inputs.cluster);
-  const Object settings{{"pods", settings_hash(of_read_replicas(inputs, replicas))},
-                        {"scheduling", scheduling_of(inputs.cluster)},
-                        {"image", inputs.release.image},
-                        {"revision", inputs.revision}};
+  Object settings{{"pods", settings_hash(of_read_replicas(inputs, replicas))},
+                  {"scheduling", scheduling_of(inputs.cluster)},
+                  {"image", inputs.release.image},
+                  {"revision", inputs.revision}};
+  // Only a restart ends the connections that clients of <c>-public made while it led to them.
+  if (api::forwards_reads(inputs.cluster) && inputs.pods_forward_reads) {
+    settings["leftOutOfPublic"] = true;
+  }
   return sha256_hex(kube::canonical_text(settings)).substr(0, 16);
 }
 

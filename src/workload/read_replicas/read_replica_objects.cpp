@@ -59,6 +59,11 @@ async::Task<ReadTemplate> write_read_replicas(Pass& pass, int replicas) {
   resources::Inputs inputs = rendering_inputs(pass, api::serving_colour(pass.cluster), live);
   inputs.replicas = replicas;
   std::string settings = resources::read_settings(inputs);
+  if (kube::annotation_of(live.object, api::kSettingsHashAnnotation) != settings) {
+    note_running_pods(pass.observe(), inputs);
+    inputs.pods_forward_reads &= !pass.observe().pods.empty();
+    settings = resources::read_settings(inputs);
+  }
   std::vector<resources::Desired> desired = resources::render_read_replicas(inputs);
   if (live.view && !is_ours(live.object, pass.cluster)) {
     note_foreign(pass, "StatefulSet", name);
