@@ -78,6 +78,16 @@ async::Task<std::optional<std::string>> policies_that_let_out(Pass& pass) {
 }  // namespace
 
 async::Task<bool> prove_isolation(Pass& pass, std::string original) {
+  for (const auto* field : schema::Fields{&schema::kSpec.standby, &schema::kSpec.moveFrom}) {
+    if (at(pass.cluster.spec, *field).is_object()) {
+      report_not_isolated(pass,
+                          original,
+                          fmt::format("They would also talk to the servers that spec.{} names, and "
+                                      "pass writes on to them: remove that field.",
+                                      name_of(*field)));
+      co_return false;
+    }
+  }
   const std::string canary_name = resources::canary_name(pass.cluster);
   const kube::Object canary = stored_proof_pod(pass, canary_name);
   const kube::Object checker = stored_proof_pod(pass, resources::checker_name(pass.cluster));

@@ -8,7 +8,7 @@
 
 namespace baokeeper::workload {
 
-/// True: policies are enforced in the namespace, and no other one lets the servers out. False: the
+/// True: policies are enforced in the namespace, and nothing lets the servers out. False: the
 /// check goes on, or has failed, which is reported. It is repeated until it passes.
 async::Task<bool> prove_isolation(Pass& pass, std::string original);
 

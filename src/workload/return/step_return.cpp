@@ -9,8 +9,10 @@
 #include "copied_volumes.hpp"
 #include "find_remains.hpp"
 
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
+#include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/base/version.hpp"
 
@@ -149,6 +151,9 @@ async::Task<bool> step_return(Pass& pass) {
   }
   const bool may_start = co_await isolate_if_copied(pass, claims->front(), remains->record);
   if (may_start) {
+    if (remains->record && api::is_kept_copy(pass.cluster) && !api::standby_spec(pass.cluster)) {
+      remains->record->status.erase("standby");  // that peer is the original's
+    }
     co_await begin_return(pass, std::move(*remains));
   }
   co_return false;

@@ -185,10 +185,13 @@ std::string PeopleCommands::velero(Arguments& arguments) {
   return trace + stage_.perform("velero-restore " + only);
 }
 
-/// copied-from NAMESPACE: the volumes and pods are as if a backup tool had brought them from there.
+/// copied-from NAMESPACE [CLUSTER]: volumes and pods are as if a backup tool had brought them from
+/// there.
 std::string PeopleCommands::copied_from(Arguments& arguments) {
   const Invariants::ByHand person(invariants_);
-  const std::string from = rest_of(arguments);
+  std::string from;
+  std::string only;
+  arguments >> from >> only;
   const std::regex own(fmt::format(R"(([."]){}(\.svc|/))", World::kNamespace));
   const auto rewrite = [&](kube::Object& object) {
     kube::Object& annotations = kube::make_at(object, {"metadata", "annotations"});
@@ -200,7 +203,9 @@ std::string PeopleCommands::copied_from(Arguments& arguments) {
   };
   for (const kube::Resource& kind : {kube::kPersistentVolumeClaims, kube::kPods}) {
     for (const auto& object : world_.server.store().list(kind, World::kNamespace)) {
-      world_.server.edit({kind, kube::key_of(*object)}, rewrite, {}, "somebody");
+      if (only.empty() || kube::label_of(*object, "openbao.org/cluster") == only) {
+        world_.server.edit({kind, kube::key_of(*object)}, rewrite, {}, "somebody");
+      }
     }
   }
   return {};

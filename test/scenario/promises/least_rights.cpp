@@ -114,6 +114,9 @@ void check_copied_volumes(World& world, const sim::Request& request) {
   if (kube::annotation_of(cluster, "openbao.org/accept-copy-risk") == space) {
     return;
   }
+  if (kube::at(cluster, {"spec", "standby"}).is_object()) {
+    breach(world, request.ref.text() + " starts a copy that reaches the original's other site");
+  }
   for (const auto& policy : world.server.store().list(kube::kNetworkPolicies, space)) {
     if (!kube::annotation_of(*policy, sim::kIgnoredPolicies).empty()) {
       breach(world, request.ref.text() + " starts a copy where network policies are not enforced");
