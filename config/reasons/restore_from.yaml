@@ -47,7 +47,7 @@ reasons:
     under: [RecoveryKitReady=False, Event]
     means: Nobody could read the restored data in another Kubernetes cluster. Every login for people trusts only this one.
     do: Add [a login that outlives Kubernetes](../operations/login.md#the-administrator-of-the-samples).
-  RootTokenLost:
+  RootTokenUnusable:
     under: [RecoveryKitReady=False, Event]
     means: Secret `NAME-root-token` has no token that works, and people have no other login. A new recovery kit would let nobody in.
     do: "[Put the right root token back](../recovery/other-data.md#the-root-token-of-restored-data), and keep your earlier kit until then."

@@ -529,6 +529,7 @@
 "RootTokenMissing",
 "RootTokenSecretExists",
 "RootTokenStored",
+"RootTokenUnusable",
 "RunContainerError",
 "Running",
 "SchedulerError",

@@ -74,7 +74,8 @@ void check_backup(const Cluster& cluster, Problems& problems) {
       !will_get_login(cluster)) {
     invalid(problems,
             "spec.backup",
-            "has no login: run kubectl baokeeper create-login " + cluster.key.name +
+            "has no login: run kubectl baokeeper create-login " + cluster.key.name + " -n " +
+                cluster.key.namespace_ +
                 ", or set jwtAuthRole to a role of the mount jwt-operator, or tokenSecretRef to a "
                 "Secret with a token");
   }

@@ -171,7 +171,7 @@ std::string steps_as_comment(const std::vector<KitStep>& steps) {
 std::vector<std::string> kit_caveats(const api::Cluster& cluster, const api::KitOrder& order) {
   std::vector<std::string> caveats;
   if (const auto said = api::read_condition(cluster.status, api::condition::kRecoveryKitReady);
-      said && (said->reason == "NoLoginAfterRecovery" || said->reason == "RootTokenLost")) {
+      said && (said->reason == "NoLoginAfterRecovery" || said->reason == "RootTokenUnusable")) {
     caveats.push_back(fmt::format(
         "Status has said {}, so this kit may let nobody in. Keep your earlier kit until condition "
         "RecoveryKitReady is True.",
@@ -187,6 +187,9 @@ std::vector<std::string> kit_caveats(const api::Cluster& cluster, const api::Kit
         "Then do not apply this kit, but promote that site: kubectl baokeeper recover {0} -n {1}",
         peer->name,
         peer->namespace_));
+  }
+  if (api::other_site(cluster) && !cluster.self_init() && !has_root_token(cluster, order)) {
+    caveats.emplace_back("This kit has no root token. Keep the other site's kit, too.");
   }
   std::vector<std::string> lacking;
   for (const api::KitSource& source : api::kit_sources(cluster)) {

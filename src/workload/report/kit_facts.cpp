@@ -21,7 +21,7 @@ namespace {
 using KitState = status::RecoveryKit::State;
 
 constexpr Reason kNoLoginAfterRecovery = "NoLoginAfterRecovery";
-constexpr Reason kRootTokenLost = "RootTokenLost";
+constexpr Reason kRootTokenUnusable = "RootTokenUnusable";
 
 /// What may change the verdict between two resyncs.
 std::string kit_basis(const Pass& pass) {
@@ -144,8 +144,8 @@ async::Task<void> note_recovery_kit(Pass& pass) {
   // This comes first, because a new kit would take the place of the only one with that token.
   const auto before = api::read_condition(pass.cluster.status, api::condition::kRecoveryKitReady);
   const auto lost = co_await has_lost_its_only_login(pass, again);
-  if (lost.value_or(before && before->reason == kRootTokenLost)) {
-    kit = {KitState::NotReady, kRootTokenLost, way_to_root_token(pass.cluster)};
+  if (lost.value_or(before && before->reason == kRootTokenUnusable)) {
+    kit = {KitState::NotReady, kRootTokenUnusable, way_to_root_token(pass.cluster)};
     co_return;
   }
   if (kit.state == KitState::NotReady && api::needs_earlier_kit(pass.cluster)) {
@@ -161,9 +161,10 @@ async::Task<void> note_recovery_kit(Pass& pass) {
            "Every login for people trusts only this Kubernetes cluster, so nobody could read the "
            "backups if it is lost. Add another login, such as a password: " +
                manual_page("docs/operations/login.md#the-administrator-of-the-samples")};
+  } else if (api::follows_peer(pass.cluster)) {
+    kit.message += " A standby cannot check its logins, so keep the other site's kit, too.";
   } else if ((!lost || (!locked_out && pass.memory.access.mounts == nullptr)) &&
-             !api::follows_peer(pass.cluster) &&
-             !(before && before->status == api::ConditionStatus::True)) {
+             (!before || before->message != kit.message)) {
     // No kit becomes ready before its logins were checked.
     kit.state = KitState::Unknown;
     pass.memory.access.mounts_due |= pass.memory.access.mounts == nullptr;

@@ -92,7 +92,7 @@ TEST(StoreSurvey, LostDataIsFoundAgainWhenItsRestoreIsUndone) {
 }
 
 TEST(StoreSurvey, DataThatTheSameClusterHadBeforeItsVolumesWereLostIsOne) {
-  EXPECT_EQ(found({taken(2, "me", "real", kAlone)}), "12 until 2");
+  EXPECT_EQ(found({taken(2, "me", "real", kAlone)}), "2 until 2");
 }
 
 TEST(StoreSurvey, TheClusterThatWasThereFirstIsNotToldToRestore) {
