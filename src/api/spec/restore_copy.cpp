@@ -53,6 +53,19 @@ bool is_kept_copy(const Cluster& cluster) {
   return !original.empty() && !is_declared_successor(cluster, original);
 }
 
+std::string_view field_of_original(const Cluster& cluster) {
+  if (!is_kept_copy(cluster) ||
+      cluster.annotation(kAcceptCopyRiskAnnotation) == cluster.key.namespace_) {
+    return {};
+  }
+  // One that status knows of is the cluster's own, from before a restore made it a copy.
+  if (at(cluster.spec, schema::kSpec.standby).is_object() && !cluster.status.contains("standby")) {
+    return "spec.standby";
+  }
+  const bool moves = at(cluster.spec, schema::kSpec.moveFrom).is_object();
+  return moves && !cluster.status.contains("moveIn") ? "spec.moveFrom" : "";
+}
+
 bool asks_for_egress(const Cluster& cluster) {
   return !array_at(cluster.spec, schema::kSpec.network.egressRules).empty() ||
          !text_at(cluster.spec, schema::kSpec.network.httpsProxy).empty();

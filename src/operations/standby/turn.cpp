@@ -8,6 +8,7 @@
 #include "decide.hpp"
 #include "next_status.hpp"
 
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/job/peer_action.hpp"
 #include "baokeeper/servers/raft.hpp"
 
@@ -211,7 +212,8 @@ std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
                             Memories<Memory>& memories) {
   const auto read = cluster_in(services, key);
-  if (read && !read->status.contains("standby") && !api::standby_spec(*read)) {
+  if (read && !read->status.contains("standby") &&
+      (!api::standby_spec(*read) || !api::field_of_original(*read).empty())) {
     return nothing_to_do();
   }
   Memory& memory = memory_of(services, key, memories);

@@ -227,7 +227,7 @@ Object network_policy(const Inputs& inputs) {
   append(egress, outside_egress(cluster));
   const bool is_copy = api::is_kept_copy(cluster);
   append(egress, is_copy ? array() : proxy_egress(cluster));
-  append(egress, old_servers_egress(cluster));
+  append(egress, api::field_of_original(cluster).empty() ? old_servers_egress(cluster) : array());
   append(egress,
          is_copy ? kms_egress(cluster) : array_at(cluster.spec, schema::kSpec.network.egressRules));
   if (is_copy) {

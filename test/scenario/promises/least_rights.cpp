@@ -93,6 +93,15 @@ bool is_of_living_stranger(World& world, const kube::Object& restore, const kube
          kube::flag_at(live, {"status", "initialized"});
 }
 
+void check_copy_as_site(World& world, const sim::Request& request) {
+  const auto cluster = world.server.object(request.ref);
+  if (!kube::annotation_of(cluster, "openbao.org/copy-of").empty() &&
+      kube::annotation_of(cluster, "openbao.org/accept-copy-risk").empty() &&
+      !kube::at(cluster, {"status", "standby"}).is_object()) {
+    breach(world, request.ref.text() + " is a copy, and takes a role towards another site");
+  }
+}
+
 void check_copied_volumes(World& world, const sim::Request& request) {
   const std::string& space = request.ref.key.namespace_;
   const auto claim = world.server.object(
@@ -129,6 +138,10 @@ void check_copied_volumes(World& world, const sim::Request& request) {
 void check_rights(World& world, const sim::Request& request) {
   if (request.ref.resource == kube::kStatefulSets && request.verb == sim::Verb::Apply) {
     check_copied_volumes(world, request);
+  }
+  if (request.subresource == "status" &&
+      kube::at(request.body, {"status", "standby"}).is_object()) {
+    check_copy_as_site(world, request);
   }
   if (request.ref.resource == kube::kRoles) {
     check_role(world, request);

@@ -7,6 +7,7 @@
 //   nothing but DNS, the API server, its peers and its seal, unless the restore says otherwise
 // - no server starts on volumes of another cluster that exists where policies are not enforced,
 //   unless a person has accepted that risk, and no pod that came with them is taken over
+// - a copy does not become one of two sites
 // - no status and no Event has an audit entry, of which each server that fails leaves one in its
 //   log
 //

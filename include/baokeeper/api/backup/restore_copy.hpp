@@ -27,6 +27,9 @@ inline constexpr std::string_view kCopyIntendedAnnotation = "openbao.org/copy-in
 inline constexpr std::string_view kAcceptCopyRiskAnnotation = "openbao.org/accept-copy-risk";
 
 bool is_kept_copy(const Cluster& cluster);
+/// "spec.standby" or "spec.moveFrom", if a copy has that field from its original; else "". It would
+/// lead the servers that the field names. Git may put the field back at any time.
+std::string_view field_of_original(const Cluster& cluster);
 /// Whether spec.network lets the servers reach more than their seal.
 bool asks_for_egress(const Cluster& cluster);
 
