@@ -76,10 +76,11 @@ std::string peers_of_moved_voter(std::string_view raft_db,
   }
   boost::json::array peers;
   for (StoredMember member : members) {
-    if (namespace_in_address(member.address) == former) {
-      const auto end = member.address.rfind(".svc:");
-      member.address.replace(end - former.size(), former.size(), own_namespace);
+    if (namespace_in_address(member.address) != former) {
+      continue;  // the original's standby would take this server's log
     }
+    const auto end = member.address.rfind(".svc:");
+    member.address.replace(end - former.size(), former.size(), own_namespace);
     peers.push_back(boost::json::object{
         {"id", member.id}, {"address", member.address}, {"non_voter", !member.votes}});
   }

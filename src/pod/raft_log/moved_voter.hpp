@@ -11,7 +11,7 @@
 
 namespace baokeeper::pod {
 
-/// A peers.json with the same members, in which those of the former namespace have their addresses
+/// A peers.json with only the members of the former namespace, at their addresses
 /// in `own_namespace`. "" unless `server` is the only voter, has an address in another namespace,
 /// and has a log that can be replayed as it is.
 std::string peers_of_moved_voter(std::string_view raft_db,

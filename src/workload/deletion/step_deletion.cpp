@@ -13,6 +13,7 @@
 #include "proof_of_no_data.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -183,9 +184,8 @@ async::Task<bool> still_exists(Pass& pass) {
   co_return live.ok() && kube::uid_of(*live) == pass.cluster.uid;
 }
 
-/// StatefulSet first, then its pods have to be gone, then the volumes. False: not done yet, an
-/// event will tell.
-async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
+/// StatefulSet first, then its pods have to be gone. False: not done yet, an event will tell.
+async::Task<bool> end_servers(Pass& pass) {
   const std::vector<std::string> sets = stateful_sets(pass);
   for (const auto& set : sets) {
     pass.memory.deletion.stateful_set_gone.reset();
@@ -214,6 +214,25 @@ async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
         "delete pod NAME --force lets it go on",
         names);
     pass.poll_after(std::chrono::seconds{10});
+  }
+  co_return names.empty();
+}
+
+/// The garbage collector would take a copy's NetworkPolicy while its servers still run. Servers
+/// that a person orphans keep that policy.
+bool must_end_before_policy(const Pass& pass) {
+  return api::is_kept_copy(pass.cluster) && !pass.cluster.has_finalizer("orphan") &&
+         std::ranges::all_of(stateful_sets(pass), [&pass](const std::string& name) {
+           const auto* set =
+               pass.services.store.find(kube::kStatefulSets, {pass.cluster.key.namespace_, name});
+           return set->controller_uid() == pass.cluster.uid;
+         });
+}
+
+/// The servers first. False as above.
+async::Task<bool> delete_volumes(Pass& pass, Whose whose) {
+  const bool ended = co_await end_servers(pass);
+  if (!ended) {
     co_return false;
   }
   auto& gone = pass.memory.deletion.stateful_set_gone;
@@ -329,6 +348,9 @@ async::Task<Next> step_deletion(Pass& pass) {
     co_await step_claims(pass);
     done = co_await retain_secrets(pass);
     done = done && !pass.error;  // the next cluster goes on from the record on the volumes
+    if (done && must_end_before_policy(pass)) {
+      done = co_await end_servers(pass);
+    }
   } else if (may_delete == true) {
     const Whose whose = retain ? Whose::Own : Whose::Everybodys;
     done = co_await delete_volumes(pass, whose);

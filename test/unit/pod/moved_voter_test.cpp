@@ -30,12 +30,11 @@ std::string peers_in_test(const std::string& members) {
   return peers_of_moved_voter(bolt_pages::raft_db(3, 90), vault_db, "c-0", "test");
 }
 
-TEST(MovedVoter, TakesItsNewAddressAndKeepsThoseWithoutAVote) {
+TEST(MovedVoter, TakesItsNewAddressAndLeavesTheOtherSiteOut) {
   EXPECT_EQ(peers_in_test(member("c-0", "c.prod.svc") + member("c-read-0", "c.prod.svc", false) +
                           member("d-0", "d.west.svc", false)),
             R"([{"id":"c-0","address":"c-0.c.test.svc:8201","non_voter":false},)"
-            R"({"id":"c-read-0","address":"c-read-0.c.test.svc:8201","non_voter":true},)"
-            R"({"id":"d-0","address":"d-0.d.west.svc:8201","non_voter":true}])");
+            R"({"id":"c-read-0","address":"c-read-0.c.test.svc:8201","non_voter":true}])");
 }
 
 TEST(MovedVoter, LeavesEveryOtherVolumeAlone) {
