@@ -44,7 +44,7 @@ reasons:
   SitesDiverged:
     under: [Degraded=True, Stalled=True]
     blocks_ready: true
-    means: The peer leads a Raft cluster without these servers, as after a promotion, or after the primary came back from a survivor or a snapshot.
+    means: The peer leads a Raft cluster without these servers, as after a promotion, or after the primary came back from a survivor or a snapshot. Or the primary came back from a backup of its volumes, and the standby had later writes.
     do: >-
       [Rejoin](../operations/standby.md#the-old-primary-returns) the site whose writes you give up. To keep the writes of a
       standby, [promote it first](../operations/standby.md#the-primary-loses-its-data).

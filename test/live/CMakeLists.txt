@@ -1,5 +1,5 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby older_primary)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES

@@ -185,6 +185,11 @@ StandbyStatus:
       description: While a standby lags or cannot see the primary, the last time at which it had all writes.
       type: string
       format: date-time
+    wasAhead:
+      description: >-
+        A server of this standby had applied entries that the primary does not have, so its data differs from
+        the primary's until it rejoins or is promoted.
+      type: boolean
     switchRequestedAt:
       description: When a switch-over was requested; absent once it has begun.
       type: string

@@ -10572,6 +10572,11 @@ spec:
                       writes.
                     type: string
                     format: date-time
+                  wasAhead:
+                    description: >-
+                      A server of this standby had applied entries that the primary does not have, so its data differs
+                      from the primary's until it rejoins or is promoted.
+                    type: boolean
                   switchRequestedAt:
                     description: When a switch-over was requested; absent once it has begun.
                     type: string

@@ -1805,6 +1805,7 @@ constexpr StandbyStatus::StandbyStatus(const Field* up, const char* own_name) : 
   , lagMilliseconds(this, "lagMilliseconds")
   , measuredAt(this, "measuredAt")
   , behindSince(this, "behindSince")
+  , wasAhead(this, "wasAhead")
   , switchRequestedAt(this, "switchRequestedAt")
   , waitingFor(this, "waitingFor")
   , waitingReason(this, "waitingReason")

@@ -69,6 +69,7 @@ void describe(MemberTable& table, StandbyStatus& status) {
             only_if(status.measured_at.has_value(), Write::Always));
   table.add(key.measuredAt, status.measured_at);
   table.add(key.behindSince, status.behind_since);
+  table.add(key.wasAhead, status.was_ahead);
   table.add(key.switchRequestedAt, status.switch_requested_at);
   table.add(key.waitingFor, status.waiting_for);
   table.add(key.waitingReason, status.waiting_reason);

@@ -22,6 +22,7 @@ struct Memory : ClusterMemory {
   };
   std::optional<Mark> mark;
   std::optional<WallTime> caught_up_at;
+  std::string ahead_of;  // the leader that a server here was ahead of at the last look
   async::TimePoint next_look{};
 };
 

@@ -33,6 +33,11 @@ std::string choices_of_standby(const Observation& seen) {
       seen.namespace_);
 }
 
+std::string why_ahead_diverges(const Observation& seen) {
+  return "The primary went on from older data than the servers here had, so " +
+         choices_of_standby(seen);
+}
+
 }  // namespace
 
 bool has_other_data(const Observation& seen) {
@@ -59,6 +64,9 @@ bool member_answers(const StandbyStatus& status, const Observation& seen) {
 Step decide_diverged(Record record, const Observation& seen) {
   if (seen.rejoin_request == standby_of(record).nonce) {
     return rejoin(std::move(record), seen);
+  }
+  if (standby_of(record).was_ahead) {
+    return wait(std::move(record), "SitesDiverged", why_ahead_diverges(seen));
   }
   if (standby_of(record).phase == StandbyPhase::Following) {
     return wait(
@@ -90,10 +98,14 @@ void keep_diverged(StandbyStatus& status, const std::string& peer, const Observa
   const bool leads = status.phase == StandbyPhase::Leading;
   const bool joined =
       seen.raft && (leads ? member_answers(status, seen) : all_ours_listed(seen, false));
-  if (joined || status.has_diverged()) {
+  if ((joined && !status.was_ahead) || status.has_diverged()) {
     return;
   }
   status.waiting_reason = "SitesDiverged";
+  if (status.was_ahead) {
+    status.waiting_for = why_ahead_diverges(seen);
+    return;
+  }
   status.waiting_for =
       leads ? fmt::format(
                   "{0} has led without the servers here, and has not joined them since. No server "

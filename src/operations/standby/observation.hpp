@@ -52,6 +52,7 @@ struct Observation {
   /// writes, and how long before the end of the measurement that was.
   std::optional<WallTime> caught_up_at;
   std::chrono::milliseconds lag{0};
+  bool is_ahead = false;  // a server here has applied entries that the peer's leader does not have
 
   /// The names of our voters-to-be, which are their ids in Raft.
   std::vector<std::string> our_ids() const;

@@ -69,6 +69,7 @@ struct StandbyStatus : Progress {
   std::int64_t lag_milliseconds = 0;
   std::optional<WallTime> measured_at;
   std::optional<WallTime> behind_since;
+  bool was_ahead = false;  // of the primary; Raft does not take back what a server has applied
   std::optional<WallTime> switch_requested_at;
   std::string message;  // why the last request was refused
 

@@ -1999,6 +1999,7 @@ struct StandbyStatus : Block {
   Integer lagMilliseconds;
   Text measuredAt;
   Text behindSince;
+  Flag wasAhead;
   Text switchRequestedAt;
   Text waitingFor;
   Text waitingReason;
