@@ -147,6 +147,16 @@ CORO_TEST_F(SnapshotChoice, AClusterThatBeganAgainEmptyIsNotTheLatestUntilAPerso
   EXPECT_EQ(co_await choose("vault"), kept.key);
 }
 
+CORO_TEST_F(SnapshotChoice, ATimeDoesNotChooseBetweenTwoClustersWithTheSameData) {
+  Manifest original = with(&Manifest::owner, "original");
+  Manifest copy = with(&Manifest::owner, "copy");
+  original.other_data = copy.other_data = "";
+  place("vault", 1, original);
+  original.other_data = place("vault", 2, copy).key;
+  place("vault", 3, original);
+  EXPECT_EQ(co_await choose("vault", "", 2), "SnapshotsDiverged");
+}
+
 CORO_TEST_F(SnapshotChoice, AnEarlierClusterOfThePeersNameIsNotTaken) {
   place("east", 1, with(&Manifest::cluster_id, "a-stranger"));
   place("west", 3, with_peer("east"));

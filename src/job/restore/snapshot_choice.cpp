@@ -80,8 +80,22 @@ async::Task<Result<Done>> check_is_only_data(objectstore::Store& store,
   if (is_settled) {
     co_return Done{};
   }
+  const auto is_stored = [&site](const std::string& key) {
+    return std::ranges::count(site.objects, key, &snapshot::StoredObject::key) > 0;
+  };
+  // A copy beside the cluster has its cluster id, and may have been noticed only after `chosen`.
+  if (site.newest && site.newest->key != chosen.key &&
+      site.newest->cluster_id == chosen.cluster_id &&
+      is_stored(site.newest->other_data.value_or(""))) {
+    co_return make_error(
+        ErrorKind::Conflict,
+        fmt::format("two clusters store snapshots under this name, so {} may be the other one's. "
+                    "Choose one by its whole key, in spec.restoreFrom.snapshot or with --key",
+                    chosen.key),
+        "SnapshotsDiverged");
+  }
   std::string other = chosen.other_data.value_or("");
-  if (std::ranges::count(site.objects, other, &snapshot::StoredObject::key) == 0) {
+  if (!is_stored(other)) {
     snapshot::Owner owner{.cluster_id = chosen.cluster_id,
                           .since = std::chrono::sys_seconds::max()};
     snapshot::StoreSurvey survey(site.scope, std::move(owner), {});
