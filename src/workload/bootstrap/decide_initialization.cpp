@@ -116,8 +116,8 @@ InitializationDecision decide_on_old_volumes(const Observation& seen) {
     }
   }
   std::string message =
-      "An earlier cluster of this name left its volumes. Its servers start again with their data "
-      "and wait for a leader.";
+      "An earlier cluster had this name. If it left its volumes, the servers start again with its "
+      "data and wait for a leader.";
   if (!sealed.empty()) {
     message += fmt::format(
         " Sealed: {}. If that lasts, Secret {} does not have the key that sealed the volumes: put "
