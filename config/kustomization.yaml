@@ -20,6 +20,7 @@ resources:
 - rbac/metrics_reader.yaml
 - rbac/people_roles.yaml
 - rbac/token_review.yaml
+- admission/isolation_outlives.yaml
 - admission/managed_objects.yaml
 - admission/references.yaml
 - admission/volumes_and_keys.yaml

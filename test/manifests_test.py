@@ -665,15 +665,16 @@ class AdmissionPolicies(unittest.TestCase):
 
     def test_modes(self):
         warn = ["Warn", "Audit"]
-        usual = [warn, warn, ["Deny"], warn]  # the third is that of deleted volumes and keys
+        # The first refuses only Kubernetes itself; the fourth is that of deleted volumes and keys.
+        usual = [["Deny"], warn, warn, ["Deny"], warn]
         for given, wanted in (
             ([], usual),
-            (["--set", "admissionPolicies.mode=Deny"], [["Deny"]] * 4),
+            (["--set", "admissionPolicies.mode=Deny"], [["Deny"]] * 5),
             (["--set", "admissionPolicies.mode=Off"], []),
             # As YAML reads `mode: Off`.
             (["--set-json", 'admissionPolicies={"mode":false}'], []),
             (["--is-upgrade"], usual),
-            (["--set", "admissionPolicies.mode=Warn"], [warn] * 4),
+            (["--set", "admissionPolicies.mode=Warn"], [["Deny"], *[warn] * 4]),
             # Who may install nothing cluster-wide.
             (["--set", "rbac.clusterWide=false,watchNamespaces={team}"], []),
         ):
@@ -690,7 +691,7 @@ class AdmissionPolicies(unittest.TestCase):
         for variant in ([], VARIANTS["one namespace"], ["--set", "fullnameOverride=openbao-operator-x"]):
             found = of_kind(release(*variant), *self.KINDS)
             # With named namespaces, three more keep the operator's Role while one is deleted.
-            self.assertEqual(len(found), 13 if variant == VARIANTS["one namespace"] else 7)
+            self.assertEqual(len(found), 15 if variant == VARIANTS["one namespace"] else 9)
             for item in found:
                 self.assertEqual(item["metadata"]["labels"]["app.kubernetes.io/name"], "baokeeper")
                 for name in (item["metadata"]["name"], item["spec"].get("policyName", "")):

@@ -114,7 +114,7 @@
 /* ContainerCreating */ {.under = " Degraded=True "},
 /* ContainerStatusUnknown */ {.under = " Degraded=True "},
 /* CopyIsolated */ {.under = " Degraded=True "},
-/* CopyNotIsolated */ {.under = " Degraded=True Stalled=True Event "},
+/* CopyNotIsolated */ {.under = " Degraded=True Stalled=True Event Job "},
 /* CrashLoopBackOff */ {.under = " Degraded=True Event "},
 /* CrashedLately */ {.under = " wait "},
 /* CreateContainerConfigError */ {.under = " Degraded=True "},

@@ -110,6 +110,9 @@ std::string to_text(const Manifest& manifest) {
   if (!manifest.seal_key_id.empty()) {
     members["sealKeyID"] = manifest.seal_key_id;
   }
+  if (!manifest.copy_of.empty()) {
+    members["copyOf"] = manifest.copy_of;
+  }
   if (!manifest.peer.empty()) {
     members["peer"] = manifest.peer;
   }
@@ -172,6 +175,7 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
       other != nullptr && other->is_string()) {
     manifest.other_data = std::string(other->get_string());
   }
+  manifest.copy_of = reader.optional_text("copyOf");
   manifest.peer = reader.optional_text("peer");
   if (const auto since = parse_rfc3339(reader.optional_text("unfollowedPrimarySince"))) {
     manifest.unfollowed_primary_since = std::chrono::floor<std::chrono::seconds>(*since);

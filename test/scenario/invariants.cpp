@@ -111,6 +111,9 @@ Invariants::Invariants(World& world) : world_(world) {
       report(rule);
     }
     see_placement(change);
+    if (by_hand_ == 0) {
+      check_policy_of_copy(world_, change);
+    }
     if (world_.nodes().is_acting()) {
       return;  // an eviction is not by our hand
     }

@@ -65,6 +65,8 @@ struct RestoreFlags {
   std::string expected_since{};   // RFC 3339: the schedule has taken a snapshot since then
   std::string seal_keys{};        // names of the servers' static keys, separated by commas
   std::uint64_t volume_size = 0;  // bytes of a server's data volume; 0: not known
+  bool refuses_copies =
+      false;  // the cluster is not isolated, and nobody has said that it need not be
 };
 
 /// What a snapshot must be, as far as somebody said it.
@@ -114,6 +116,7 @@ struct RestoreInputs {
   std::string path_prefix{};
   bool into_empty = false;
   std::uint64_t volume_size = 0;
+  bool refuses_copies = false;
 };
 
 /// Checks the flags. `ca_pem`: of the servers; null without TLS. The error's message names the

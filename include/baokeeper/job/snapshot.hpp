@@ -43,6 +43,7 @@ struct SnapshotFlags {
   // For the manifest.
   std::string origin{};
   std::string peer{};
+  std::string copy_of{};
   std::string unfollowed_primary_since{};  // RFC 3339
   std::string recovery_login{};
   // Whose snapshots are whose: snapshot/owner.hpp.
@@ -68,6 +69,7 @@ struct SnapshotInputs {
   std::string audit{};
   std::string recovery_login{};
   std::string peer{};
+  std::string copy_of{};
   std::optional<std::chrono::sys_seconds> unfollowed_primary_since{};
   std::chrono::sys_seconds acknowledged{};
   std::string store{};  // bucket and endpoint, for people

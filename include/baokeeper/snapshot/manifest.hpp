@@ -49,6 +49,7 @@ struct Manifest {
   /// What the store had of other data at that time (survey.hpp): the key of such a snapshot, or
   /// "" for none. Nothing where that is not known.
   std::optional<std::string> other_data{};
+  std::string copy_of{};  // the original, if the cluster was an isolated copy
 
   bool operator==(const Manifest&) const = default;
 };

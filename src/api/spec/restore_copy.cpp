@@ -46,6 +46,13 @@ bool has_same_data(const Restore& restore, const Cluster& cluster, const Cluster
          (from && from->former == original && cluster.initialized());
 }
 
+bool needs_no_isolation(const Restore& restore, const Cluster& cluster) {
+  // Somebody who accepts the risk and keeps policies of their own has asked for no isolation.
+  const bool declined = flag_at(restore.spec, schema::kRestoreSpec.isolation.acceptRisk) &&
+                        policy_mode(cluster) != PolicyMode::Enabled;
+  return restore.disposable() || replaces_original(restore) == true || declined;
+}
+
 }  // namespace
 
 bool is_kept_copy(const Cluster& cluster) {
@@ -53,17 +60,21 @@ bool is_kept_copy(const Cluster& cluster) {
   return !original.empty() && !is_declared_successor(cluster, original);
 }
 
-std::string_view field_of_original(const Cluster& cluster) {
-  if (!is_kept_copy(cluster) ||
-      cluster.annotation(kAcceptCopyRiskAnnotation) == cluster.key.namespace_) {
-    return {};
-  }
+bool is_any_copy(const Cluster& cluster) {
+  return is_kept_copy(cluster) || is_disposable_copy(cluster);
+}
+
+std::string_view field_with_new_peers(const Cluster& cluster) {
   // One that status knows of is the cluster's own, from before a restore made it a copy.
   if (at(cluster.spec, schema::kSpec.standby).is_object() && !cluster.status.contains("standby")) {
     return "spec.standby";
   }
   const bool moves = at(cluster.spec, schema::kSpec.moveFrom).is_object();
   return moves && !cluster.status.contains("moveIn") ? "spec.moveFrom" : "";
+}
+
+std::string_view field_of_original(const Cluster& cluster) {
+  return is_kept_copy(cluster) ? field_with_new_peers(cluster) : "";
 }
 
 bool asks_for_egress(const Cluster& cluster) {
@@ -84,10 +95,7 @@ std::optional<bool> replaces_original(const Restore& restore) {
 Copying copying(const Restore& restore, const Cluster& cluster) {
   const auto replaces = replaces_original(restore);
   const auto original = original_of(restore);
-  // Somebody who accepts the risk and keeps policies of their own has asked for no isolation.
-  const bool declined = flag_at(restore.spec, schema::kRestoreSpec.isolation.acceptRisk) &&
-                        policy_mode(cluster) != PolicyMode::Enabled;
-  if (restore.disposable() || replaces == true || declined ||
+  if (needs_no_isolation(restore, cluster) ||
       (original && is_declared_successor(cluster, original->text()))) {
     return Copying::No;
   }
@@ -96,6 +104,10 @@ Copying copying(const Restore& restore, const Cluster& cluster) {
   }
   return !original || has_same_data(restore, cluster, *original) ? Copying::No
                                                                  : Copying::IfOriginalExists;
+}
+
+bool refuses_copies(const Restore& restore, const Cluster& cluster) {
+  return !is_any_copy(cluster) && !needs_no_isolation(restore, cluster);
 }
 
 Result<bool> original_may_exist(const Result<Object>& answer) {

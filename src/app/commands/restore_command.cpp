@@ -133,6 +133,8 @@ void add_request_flags(CLI::App& command, job::RestoreFlags& flags) {
       ->envname("RESTORE_FORCE");
   command.add_flag("--into-empty", flags.into_empty, "The server was made for this restore")
       ->envname("RESTORE_INTO_EMPTY");
+  command.add_flag("--refuse-copies", flags.refuses_copies, "Refuse the data of an isolated copy")
+      ->envname("RESTORE_REFUSES_COPIES");
   command.add_flag("--for-reader",
                    flags.for_reader,
                    "Send the data with the empty server's recovery key, and without logins");

@@ -80,6 +80,8 @@ void add_snapshot(CLI::App& job, Chosen& chosen) {
   command
       ->add_option("--peer", flags->peer, "For the manifest: NAMESPACE/CLUSTER of the other site")
       ->envname("BACKUP_PEER");
+  command->add_option("--copy-of", flags->copy_of, "For the manifest: the original of a copy")
+      ->envname("BACKUP_COPY_OF");
   command
       ->add_option("--unfollowed-primary-since",
                    flags->unfollowed_primary_since,

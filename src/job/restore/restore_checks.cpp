@@ -160,6 +160,25 @@ RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& c
                            fmt::join(edits, ", and ")));
 }
 
+RestoreOutcome doubt_of_copy(const StoredSnapshot& stored,
+                             const std::string& cluster,
+                             const std::string& cluster_id) {
+  const auto* manifest = fitting_manifest(stored);
+  if (manifest == nullptr || manifest->copy_of.empty() || manifest->cluster_id == cluster_id) {
+    return std::nullopt;
+  }
+  // A copy in another Kubernetes may have the original's name, which then proves nothing.
+  if (manifest->copy_of == cluster && manifest->namespace_ + "/" + manifest->cluster != cluster) {
+    return std::nullopt;
+  }
+  return unfit("CopyNotIsolated",
+               fmt::format("the snapshot was taken by a copy of {}, and its servers could drop "
+                           "database users and change passwords that the original uses. Set "
+                           "replacesOriginal in spec.restoreFrom or in a new OpenBaoRestore: false "
+                           "to isolate the cluster, or true if the original is off for good",
+                           manifest->copy_of));
+}
+
 RestoreOutcome doubt_of_version(const std::string& snapshot_version,
                                 const std::string& server_version,
                                 bool force) {

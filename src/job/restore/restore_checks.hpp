@@ -41,4 +41,10 @@ RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& c
 /// The manifest where it is of this object and its size fits; else null.
 const snapshot::Manifest* fitting_manifest(const StoredSnapshot& stored);
 
+/// Whether a copy's data would act as its original in `cluster` (NAMESPACE/NAME), which is not
+/// isolated. It does not in the original itself, or where it is that cluster's data already.
+RestoreOutcome doubt_of_copy(const StoredSnapshot& stored,
+                             const std::string& cluster,
+                             const std::string& cluster_id);
+
 }  // namespace baokeeper::job

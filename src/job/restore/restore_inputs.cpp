@@ -132,7 +132,8 @@ Result<RestoreInputs> make_inputs(const RestoreFlags& flags,
                        .seal_keys = comma_separated(flags.seal_keys),
                        .path_prefix = flags.store.path_prefix,
                        .into_empty = flags.into_empty,
-                       .volume_size = flags.volume_size};
+                       .volume_size = flags.volume_size,
+                       .refuses_copies = flags.refuses_copies};
 }
 
 Result<RestoreInputs> read_inputs(const RestoreFlags& flags) {

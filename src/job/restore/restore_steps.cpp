@@ -320,6 +320,12 @@ async::Task<RestoreOutcome> RestoreSteps::find_leader() {
                          "a restore needs a server that leads, also with spec.force: ");
   }
   leader_ = std::move(*found);
+  if (inputs_.refuses_copies) {
+    if (auto doubt =
+            doubt_of_copy(stored_, inputs_.ns + "/" + inputs_.cluster, leader_.health.cluster_id)) {
+      co_return doubt;
+    }
+  }
   const auto* manifest = fitting_manifest(stored_);
   co_return doubt_of_version(
       manifest ? manifest->version : "", leader_.health.version, inputs_.force);

@@ -356,6 +356,7 @@ async::Task<SnapshotSteps::Outcome> SnapshotSteps::write_manifest() {
   manifest_.index = facts.index;
   manifest_.seal_key_id = facts.seal_key_id;
   manifest_.peer = inputs_.peer;
+  manifest_.copy_of = inputs_.copy_of;
   manifest_.unfollowed_primary_since = inputs_.unfollowed_primary_since;
   manifest_.operation_id = inputs_.operation;
   manifest_.type = inputs_.type;

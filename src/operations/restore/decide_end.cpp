@@ -44,7 +44,11 @@ Step decide_release(const api::Restore& restore, const Observation& seen) {
     return act(Act::Unhold);
   }
   if (seen.cluster && lock::is_mine(seen.cluster->lock, claim_of(restore))) {
-    return act(Act::ReleaseLock);
+    // The marks go before the lock, or the next restore would rely on an isolation that then ends.
+    const bool has_own_data =
+        marked_in_vain(restore, seen) ||
+        (seen.copy.is_undone && restore.status.phase == RestorePhase::Completed);
+    return act(has_own_data ? Act::UnmarkCopy : Act::ReleaseLock);
   }
   if (runs(seen.job)) {
     return act(Act::DeleteJob);

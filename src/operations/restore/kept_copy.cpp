@@ -11,6 +11,8 @@
 #include "baokeeper/kube/list_whole.hpp"
 #include "baokeeper/resources/isolation.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::operations::restore {
 namespace {
 
@@ -27,6 +29,19 @@ api::Cluster as_copy(const api::Restore& restore, const api::Cluster* cluster) {
     }
   }
   return copy;
+}
+
+/// Whether `restore` brings back the data from before the restore that made `copy` a copy.
+bool undoes_copy(const kube::Store& store, const api::Restore& restore, const api::Cluster& copy) {
+  return std::ranges::any_of(
+      store.of_cluster(copy.key, kube::kOpenBaoRestores), [&](const kube::Cached* cached) {
+        if (cached->uid() != copy.annotation(api::kCopyByAnnotation)) {
+          return false;
+        }
+        const auto marker = api::parse_restore(kube::Store::parse(*cached));
+        return marker && marker->status.undo && marker->status.undo->is_stored() &&
+               marker->status.undo->snapshot->key == restore.source().key;
+      });
 }
 
 }  // namespace
@@ -66,6 +81,7 @@ CopyView observe_copy(const kube::Store& store,
   } else if (cluster != nullptr) {
     view.marked = api::is_kept_copy(*cluster);
     view.marked_by_it = cluster->annotation(api::kCopyByAnnotation) == restore.uid;
+    view.is_undone = view.marked && undoes_copy(store, restore, *cluster);
     view.has_own_policy = api::policy_mode(*cluster) == api::PolicyMode::Enabled;
     view.unasked = checks && api::copying(restore, *cluster) != api::Copying::No;
   }
@@ -86,7 +102,9 @@ async::Task<Result<CopyView>> ask_copy(kube::Api& api,
     const auto found = co_await api.get(ref);
     const auto exists = api::original_may_exist(found);
     CO_RETURN_IF_ERROR(exists);
-    if (!*exists) {
+    // The data of its own copy makes no copy of the original.
+    if (!*exists ||
+        (found && kube::annotation_of(*found, api::kCopyOfAnnotation) == copy.key.text())) {
       co_return view;
     }
   }
@@ -116,10 +134,7 @@ async::Task<Outcome> create_proof(const Services& services,
 
 kube::Object marks_patch(const api::Restore& restore, bool is_copy) {
   kube::Object annotations;
-  for (const std::string_view name : {api::kCopyOfAnnotation,
-                                      api::kCopyByAnnotation,
-                                      api::kCopyIntendedAnnotation,
-                                      api::kKmsNetworksAnnotation}) {
+  for (const std::string_view name : api::kCopyAnnotations) {
     annotations[name] = nullptr;
   }
   if (is_copy) {

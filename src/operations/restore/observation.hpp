@@ -78,6 +78,7 @@ struct CopyView {
   bool wanted = false;           // it does, and nothing was sent yet
   bool marked = false;           // the cluster is one already
   bool marked_by_it = false;     // by this restore
+  bool is_undone = false;        // by this restore, which brings the cluster's own data back
   bool has_own_policy = true;    // spec.network.policy is Enabled
   bool policy_isolates = false;  // the cluster's NetworkPolicy has been written for a copy
   bool checker_exists = false;   // and is not being deleted

@@ -212,8 +212,10 @@ std::unique_ptr<Turn> begin(const Services& services,
                             const ClusterKey& key,
                             Memories<Memory>& memories) {
   const auto read = cluster_in(services, key);
+  // Without its finalizer, a cluster may also lack the annotations that say that it is a copy.
   if (read && !read->status.contains("standby") &&
-      (!api::standby_spec(*read) || !api::field_of_original(*read).empty())) {
+      (!api::standby_spec(*read) || !api::field_of_original(*read).empty() ||
+       !read->has_finalizer(api::kClusterFinalizer))) {
     return nothing_to_do();
   }
   Memory& memory = memory_of(services, key, memories);

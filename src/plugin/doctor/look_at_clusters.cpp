@@ -3,6 +3,7 @@
 #include "findings.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/restore_from/kit_record.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
@@ -157,7 +158,9 @@ void look_at_restore_from(const Object& object, const std::string& subject, Find
          "spec.restoreFrom does not ask for this cluster's latest backup. If the cluster is "
          "lost, the same manifest asks for older data.",
          "In the manifest, set spec.restoreFrom to {cluster: " + cluster->key.name +
-             "} and nothing else."});
+             (api::is_kept_copy(*cluster)
+                  ? ", replacesOriginal: false}, and keep only isolation beside that."
+                  : "} and nothing else.")});
   }
 }
 

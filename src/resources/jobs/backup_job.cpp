@@ -4,6 +4,7 @@
 #include "executor_parts.hpp"
 #include "store_job.hpp"
 
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/job_containers.hpp"
@@ -66,6 +67,9 @@ void add_owner(Environment& environment, const api::Cluster& cluster) {
     return time ? format_rfc3339(*time) : std::string();
   };
   environment.add("BACKUP_ORIGIN", api::backup_origin(cluster));
+  if (api::is_kept_copy(cluster)) {
+    environment.add("BACKUP_COPY_OF", std::string(cluster.annotation(api::kCopyOfAnnotation)));
+  }
   environment.add("BACKUP_OWNER", cluster.uid);
   environment.add("BACKUP_FORMER_OWNERS", fmt::format("{}", fmt::join(former, ",")));
   environment.add("BACKUP_OWNER_CREATED", cluster.created);

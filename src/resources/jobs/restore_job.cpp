@@ -5,6 +5,7 @@
 #include "store_job.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/exposure.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/job_containers.hpp"
@@ -290,6 +291,8 @@ Desired restore_job(const Inputs& inputs, const api::Restore& restore) {
   job.environment.add("RESTORE_FORCE", restore.skips_seal_check() ? "true" : "");
   job.environment.add("RESTORE_INTO_EMPTY",
                       restore.fresh() || !restore.replaces().empty() ? "true" : "");
+  job.environment.add("RESTORE_REFUSES_COPIES",
+                      api::refuses_copies(restore, cluster) ? "true" : "");
   job.environment.add("RESTORE_REQUEST_NAME", restore.key.name);
   job.environment.add("RESTORE_REQUEST_UID", execution.operation_id);
   job.environment.add(

@@ -214,6 +214,18 @@ Object in_mode(Object policy, const api::Cluster& cluster) {
   return policy;
 }
 
+/// workload/return/copy_policy.hpp deletes such a policy, and reads its annotations.
+void mark_policy_of_copy(Object& policy, const api::Cluster& cluster) {
+  kube::make_at(policy, {"metadata"}).erase("ownerReferences");
+  Object& annotations = kube::make_at(policy, {"metadata", "annotations"});
+  annotations[api::kOwnerUidAnnotation] = cluster.uid;
+  for (const std::string_view name : api::kCopyAnnotations) {
+    if (api::is_kept_copy(cluster) && !cluster.annotation(name).empty()) {
+      annotations[name] = cluster.annotation(name);
+    }
+  }
+}
+
 }  // namespace
 
 Object dns_egress(const Inputs& inputs) { return common_egress(inputs).front().as_object(); }
@@ -230,9 +242,8 @@ Object network_policy(const Inputs& inputs) {
   append(egress, api::field_of_original(cluster).empty() ? old_servers_egress(cluster) : array());
   append(egress,
          is_copy ? kms_egress(cluster) : array_at(cluster.spec, schema::kSpec.network.egressRules));
-  if (is_copy) {
-    kube::make_at(object, {"metadata", "annotations"})[api::kCopyOfAnnotation] =
-        cluster.annotation(api::kCopyOfAnnotation);
+  if (api::is_any_copy(cluster)) {
+    mark_policy_of_copy(object, cluster);
   }
   object["spec"] = {{"podSelector", server_pods(cluster)},
                     {"policyTypes", array{"Ingress", "Egress"}},

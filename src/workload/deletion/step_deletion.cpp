@@ -5,6 +5,7 @@
 // an owner. Deletion works while paused and with a spec that could not run: nobody's namespace
 // hangs because of us.
 #include "../access/shared_objects.hpp"
+#include "../return/copy_policy.hpp"
 #include "../seal/seal_key_copy.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
@@ -13,7 +14,6 @@
 #include "proof_of_no_data.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
-#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/read_replicas.hpp"
@@ -218,10 +218,9 @@ async::Task<bool> end_servers(Pass& pass) {
   co_return names.empty();
 }
 
-/// The garbage collector would take a copy's NetworkPolicy while its servers still run. Servers
-/// that a person orphans keep that policy.
+/// A copy's NetworkPolicy goes after its servers. Servers that a person orphans keep it.
 bool must_end_before_policy(const Pass& pass) {
-  return api::is_kept_copy(pass.cluster) && !pass.cluster.has_finalizer("orphan") &&
+  return has_policy_of_copy(pass) && !pass.cluster.has_finalizer("orphan") &&
          std::ranges::all_of(stateful_sets(pass), [&pass](const std::string& name) {
            const auto* set =
                pass.services.store.find(kube::kStatefulSets, {pass.cluster.key.namespace_, name});
@@ -348,14 +347,17 @@ async::Task<Next> step_deletion(Pass& pass) {
     co_await step_claims(pass);
     done = co_await retain_secrets(pass);
     done = done && !pass.error;  // the next cluster goes on from the record on the volumes
-    if (done && must_end_before_policy(pass)) {
-      done = co_await end_servers(pass);
-    }
   } else if (may_delete == true) {
     const Whose whose = retain ? Whose::Own : Whose::Everybodys;
     done = co_await delete_volumes(pass, whose);
     if (done) {
       done = co_await delete_secrets(pass, whose);
+    }
+  }
+  if (done && must_end_before_policy(pass)) {
+    done = co_await end_servers(pass);
+    if (done) {
+      done = co_await remove_policy_of_copy(pass);
     }
   }
   if (!done && pass.forbidden) {

@@ -5,6 +5,7 @@
 #include "../login/audience.hpp"
 #include "../objects/live_set.hpp"
 #include "../report/restore_facts.hpp"
+#include "../return/copy_policy.hpp"
 #include "../return/decide_return.hpp"
 #include "../return/former_life.hpp"
 #include "../return/step_return.hpp"
@@ -34,8 +35,15 @@ async::Task<bool> ensure_finalizer(Pass& pass) {
   if (pass.cluster.has_finalizer(api::kClusterFinalizer)) {
     co_return true;
   }
+  const auto lost = co_await lost_copy_annotations(pass);
+  if (!lost) {
+    co_return false;
+  }
   kube::Object patch;
   kube::Object& metadata = kube::make_at(patch, {"metadata"});
+  if (!lost->empty()) {
+    metadata["annotations"] = *lost;
+  }
   metadata["resourceVersion"] = pass.cluster.resource_version;
   metadata["uid"] = pass.cluster.uid;
   kube::json::array finalizers;
@@ -56,7 +64,10 @@ async::Task<bool> ensure_finalizer(Pass& pass) {
     co_return false;
   }
   pass.take(std::move(parsed).value());
-  co_return true;
+  if (!lost->empty()) {
+    pass.requeue_after(async::Duration::zero());  // its spec was validated as that of no copy
+  }
+  co_return lost->empty();
 }
 
 /// What a StatefulSet runs that was made by another operator: the servers are as it says, whatever

@@ -109,8 +109,7 @@ async::Task<bool> isolate_if_copied(Pass& pass,
     }
     original = *exists ? source->text() : "";
   }
-  if (source && !original.empty() &&
-      pass.cluster.annotation(api::kAcceptCopyRiskAnnotation) != pass.cluster.key.namespace_) {
+  if (source && !original.empty()) {
     const bool proven = co_await prove_isolation(pass, original);
     if (!proven) {
       co_return false;

@@ -78,15 +78,17 @@ async::Task<std::optional<std::string>> policies_that_let_out(Pass& pass) {
 }  // namespace
 
 async::Task<bool> prove_isolation(Pass& pass, std::string original) {
-  for (const auto* field : schema::Fields{&schema::kSpec.standby, &schema::kSpec.moveFrom}) {
-    if (at(pass.cluster.spec, *field).is_object()) {
-      report_not_isolated(pass,
-                          original,
-                          fmt::format("They would also talk to the servers that spec.{} names, and "
-                                      "pass writes on to them: remove that field.",
-                                      name_of(*field)));
-      co_return false;
-    }
+  if (const auto field = api::field_with_new_peers(pass.cluster); !field.empty()) {
+    pass.problem(kCopyNotIsolated,
+                 fmt::format("The volumes are a copy of {}. No server starts, because it would act "
+                             "on the servers that {} names. Remove that field.",
+                             original,
+                             field),
+                 true);
+    co_return false;
+  }
+  if (pass.cluster.annotation(api::kAcceptCopyRiskAnnotation) == pass.cluster.key.namespace_) {
+    co_return true;
   }
   const std::string canary_name = resources::canary_name(pass.cluster);
   const kube::Object canary = stored_proof_pod(pass, canary_name);

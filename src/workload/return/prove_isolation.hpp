@@ -8,8 +8,9 @@
 
 namespace baokeeper::workload {
 
-/// True: policies are enforced in the namespace, and nothing lets the servers out. False: the
-/// check goes on, or has failed, which is reported. It is repeated until it passes.
+/// True: spec names no servers of the original, policies are enforced in the namespace, and nothing
+/// lets the servers out; a person may accept the risk of the last two. False: the check goes on, or
+/// has failed, which is reported. It is repeated until it passes.
 async::Task<bool> prove_isolation(Pass& pass, std::string original);
 
 /// Deletes what the check has made. False: a request failed, which is noted.

@@ -88,6 +88,16 @@ async::Task<void> begin_return(Pass& pass, Remains remains) {
   pass.requeue_after(async::Duration::zero());
 }
 
+/// Other servers that a copy's record names are its own only if its spec names them, too.
+void forget_peers_of_original(const api::Cluster& copy, kube::Object& recorded) {
+  if (!at(copy.spec, schema::kSpec.standby).is_object()) {
+    recorded.erase("standby");
+  }
+  if (!at(copy.spec, schema::kSpec.moveFrom).is_object()) {
+    recorded.erase("moveIn");
+  }
+}
+
 /// Every server is unsealed, or waits for a leader in front of an empty volume.
 bool all_servers_open(const Observation& seen) {
   return seen.stateful_set && static_cast<int>(seen.pods.size()) == seen.stateful_set->replicas &&
@@ -151,8 +161,8 @@ async::Task<bool> step_return(Pass& pass) {
   }
   const bool may_start = co_await isolate_if_copied(pass, claims->front(), remains->record);
   if (may_start) {
-    if (remains->record && api::is_kept_copy(pass.cluster) && !api::standby_spec(pass.cluster)) {
-      remains->record->status.erase("standby");  // that peer is the original's
+    if (remains->record && api::is_kept_copy(pass.cluster)) {
+      forget_peers_of_original(pass.cluster, remains->record->status);
     }
     co_await begin_return(pass, std::move(*remains));
   }

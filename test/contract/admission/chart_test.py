@@ -32,11 +32,11 @@ class Release(unittest.TestCase):
 
     def test_volumes_and_keys_are_guarded_unless_a_mode_says_otherwise(self):
         warn = ["Warn", "Audit"]
-        usual = [warn, warn, ["Deny"], warn]
+        usual = [["Deny"], warn, warn, ["Deny"], warn]
         found, notes = self.actions()
         self.assertEqual(found, usual)
         self.assertIn("refuses to delete a cluster's volumes and keys", notes)
         self.assertEqual(self.actions("Off")[0], [])
         self.assertEqual(self.actions()[0], usual, "an upgrade of a release that had none")
-        self.assertEqual(self.actions("Deny")[0], [["Deny"]] * 4)
-        self.assertEqual(self.actions("Warn")[0], [warn] * 4)
+        self.assertEqual(self.actions("Deny")[0], [["Deny"]] * 5)
+        self.assertEqual(self.actions("Warn")[0], [["Deny"], *[warn] * 4])

@@ -3,7 +3,7 @@
 import copy
 
 from test.contract.admission.cases import CHANGES, DELETED, Policies
-from test.contract.admission.world import CLUSTER, NAMESPACE, ROBOTS, ROOT, made, managed_objects, path
+from test.contract.admission.world import CLUSTER, NAMESPACE, ROBOTS, ROOT, cluster, made, managed_objects, path
 
 MACHINERY = [
     "system:kube-controller-manager",
@@ -29,6 +29,19 @@ class Others(Policies):
             for kind, change in CHANGES.items():
                 self.passes(self.world.patch(who, kind, self.names[kind], change), who)
             self.passes(self.world.patch(who, "StatefulSet", CLUSTER, {"spec": {"replicas": 1}}, "scale"), who)
+
+    def test_a_deleted_namespace_keeps_the_policy_of_a_copy_until_the_copy_is_gone(self):
+        copied = cluster("copy")
+        copied["metadata"]["finalizers"] = ["openbao.org/openbaocluster-finalizer"]
+        owner = {"openbao.org/owner-uid": self.world.make(copied)["metadata"]["uid"]}
+        policy = made("NetworkPolicy", "copy-network-policy", {"openbao.org/cluster": "copy"}, owner, spec={"podSelector": {}})
+        self.world.make(policy)
+        who = "system:serviceaccount:kube-system:namespace-controller"
+        delete = lambda: self.world.delete(who, "NetworkPolicy", "copy-network-policy")
+        self.world.wait(lambda: "until its servers have ended" in delete().message, "the policy can be deleted")
+        self.passes(self.world.delete("operator", "NetworkPolicy", "copy-network-policy"))
+        self.passes(self.world.patch("jane", "OpenBaoCluster", "copy", {"metadata": {"finalizers": None}}, stored=True))
+        self.world.wait(lambda: delete().status < 300, "the policy cannot be deleted")
 
     def test_the_operator_makes_every_call_that_it_makes(self):
         """Those of operator_calls.txt that write. Its rights are those of config/rbac."""

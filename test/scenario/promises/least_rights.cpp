@@ -6,6 +6,7 @@
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore.hpp"
+#include "baokeeper/api/restore_target.hpp"
 
 #include <fmt/format.h>
 
@@ -89,16 +90,21 @@ bool is_of_living_stranger(World& world, const kube::Object& restore, const kube
                        kube::at(restore, {"spec", "source", "select", "peer"}).is_object();
   const bool began_so = kube::flag_at(cluster, {"status", "initialized"}) &&
                         text_at(cluster, {"spec", "restoreFrom", "cluster"}) == original.name;
-  return original != own && !is_site && !began_so && !kube::is_deleting(live) &&
+  const bool is_own_copy = kube::annotation_of(live, "openbao.org/copy-of") == own.text();
+  return original != own && !is_site && !began_so && !is_own_copy && !kube::is_deleting(live) &&
          kube::flag_at(live, {"status", "initialized"});
 }
 
-void check_copy_as_site(World& world, const sim::Request& request) {
-  const auto cluster = world.server.object(request.ref);
-  if (!kube::annotation_of(cluster, "openbao.org/copy-of").empty() &&
-      kube::annotation_of(cluster, "openbao.org/accept-copy-risk").empty() &&
-      !kube::at(cluster, {"status", "standby"}).is_object()) {
-    breach(world, request.ref.text() + " is a copy, and takes a role towards another site");
+void check_peers_of_copy(World& world, const sim::Request& request) {
+  for (const std::string_view member : {"standby", "moveIn"}) {
+    if (!kube::at(request.body, {"status", member}).is_object()) {
+      continue;
+    }
+    const auto cluster = world.server.object(request.ref);
+    if (!kube::annotation_of(cluster, "openbao.org/copy-of").empty() &&
+        !kube::at(cluster, {"status", member}).is_object()) {
+      breach(world, fmt::format("{} is a copy, and begins status.{}", request.ref.text(), member));
+    }
   }
 }
 
@@ -120,11 +126,11 @@ void check_copied_volumes(World& world, const sim::Request& request) {
       !kube::flag_at(cluster, {"status", "initialized"})) {
     breach(world, request.ref.text() + " starts a copy as if it were the original");
   }
-  if (kube::annotation_of(cluster, "openbao.org/accept-copy-risk") == space) {
-    return;
-  }
   if (kube::at(cluster, {"spec", "standby"}).is_object()) {
     breach(world, request.ref.text() + " starts a copy that reaches the original's other site");
+  }
+  if (kube::annotation_of(cluster, "openbao.org/accept-copy-risk") == space) {
+    return;
   }
   for (const auto& policy : world.server.store().list(kube::kNetworkPolicies, space)) {
     if (!kube::annotation_of(*policy, sim::kIgnoredPolicies).empty()) {
@@ -139,10 +145,6 @@ void check_rights(World& world, const sim::Request& request) {
   if (request.ref.resource == kube::kStatefulSets && request.verb == sim::Verb::Apply) {
     check_copied_volumes(world, request);
   }
-  if (request.subresource == "status" &&
-      kube::at(request.body, {"status", "standby"}).is_object()) {
-    check_copy_as_site(world, request);
-  }
   if (request.ref.resource == kube::kRoles) {
     check_role(world, request);
   }
@@ -150,7 +152,29 @@ void check_rights(World& world, const sim::Request& request) {
     check_access_namespace(world, request);
   }
   if (request.subresource == "status") {
+    check_peers_of_copy(world, request);
     check_words(world, kube::json::serialize(request.body));
+  }
+}
+
+void check_policy_of_copy(World& world, const sim::Change& change) {
+  const std::string name(kube::label_of(*change.object, api::kClusterLabel));
+  if (change.ref.resource != kube::kNetworkPolicies || change.type != sim::Change::Type::Deleted ||
+      change.ref.key.name != name + "-network-policy") {
+    return;
+  }
+  const std::string& space = change.ref.key.namespace_;
+  const auto cluster = world.server.object({kube::kOpenBaoClusters, {space, name}});
+  if (kube::annotation_of(*change.object, "openbao.org/copy-of").empty() &&
+      kube::annotation_of(cluster, api::kRestoreTargetAnnotation).empty()) {
+    return;
+  }
+  for (const auto& pod : world.server.store().list(kube::kPods, space)) {
+    if (kube::label_of(*pod, api::kClusterLabel) == name &&
+        !kube::label_of(*pod, "statefulset.kubernetes.io/pod-name").empty()) {
+      breach(world,
+             change.ref.text() + " went before the copy's server " + kube::key_of(*pod).name);
+    }
   }
 }
 

@@ -7,7 +7,8 @@
 //   nothing but DNS, the API server, its peers and its seal, unless the restore says otherwise
 // - no server starts on volumes of another cluster that exists where policies are not enforced,
 //   unless a person has accepted that risk, and no pod that came with them is taken over
-// - a copy does not become one of two sites
+// - a copy does not become one of two sites and begins no move, and its NetworkPolicy goes after
+//   its servers
 // - no status and no Event has an audit entry, of which each server that fails leaves one in its
 //   log
 //
@@ -26,6 +27,8 @@ inline constexpr std::string_view kCopiedFrom = "simulation/copied-from";
 
 /// A request of the operator to the API server.
 void check_rights(World& world, const sim::Request& request);
+/// A change that the operator or Kubernetes has made.
+void check_policy_of_copy(World& world, const sim::Change& change);
 /// A call that sends a snapshot to a server.
 void check_copy(World& world, const sim::BaoCall& call);
 /// What the operator tells people.

@@ -1,6 +1,7 @@
 #include "../decide_parts.hpp"
 #include "undo.hpp"
 
+#include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/backup/restore_undo.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/manual.hpp"
@@ -96,6 +97,21 @@ std::string_view when_to_undo(const api::RestoreStatus& status,
   }
 }
 
+/// The roles in another cluster's data name that cluster's Jobs, even where the operator's works.
+std::string login_advice(const api::Restore& restore, const Step& step) {
+  const auto original = api::original_of(restore);
+  if (step.change != Change::Complete || !step.reason.empty() || !original ||
+      *original == restore.cluster()) {
+    return {};
+  }
+  return fmt::format(
+      "The data has the logins of {}. For backups and an undo, run kubectl baokeeper create-login "
+      "{} -n {} with a token of its administrator in BAO_TOKEN. ",
+      original->text(),
+      restore.cluster().name,
+      restore.key.namespace_);
+}
+
 }  // namespace
 
 SnapshotGate undo_gate(const api::Restore& restore) {
@@ -181,7 +197,8 @@ void add_way_back(api::RestoreStatus& status,
                             key,
                             manual_page(sealed ? "docs/recovery/sealed-by-restore.md"
                                                : "docs/operations/from-a-bucket.md"))
-              : fmt::format("{}: {}", when, api::undo_command(restore, key));
+              : fmt::format(
+                    "{}{}: {}", login_advice(restore, step), when, api::undo_command(restore, key));
   } else if (step.change == Change::Fail) {
     way.clear();  // as far as anybody knows there is nothing to undo
   }

@@ -203,6 +203,7 @@ job::SnapshotFlags snapshot_flags(const kube::Object& pod, const std::vector<std
   flags.check = variable(pod, "BACKUP_CHECK") == "true";
   flags.store.endpoint = variable(pod, "BACKUP_ENDPOINT");
   flags.peer = variable(pod, "BACKUP_PEER");
+  flags.copy_of = variable(pod, "BACKUP_COPY_OF");
   flags.unfollowed_primary_since = variable(pod, "BACKUP_UNFOLLOWED_PRIMARY_SINCE");
   flags.recovery_login = variable(pod, "BACKUP_RECOVERY_LOGIN");
   flags.audit = variable(pod, "BAOKEEPER_AUDIT");
@@ -330,6 +331,7 @@ job::RestoreFlags restore_flags(const kube::Object& pod, const std::vector<std::
   flags.expected_cluster_id = flag(line, "expected-cluster-id");
   flags.expected_version = flag(line, "expected-version");
   flags.force = variable(pod, "RESTORE_FORCE") == "true";
+  flags.refuses_copies = variable(pod, "RESTORE_REFUSES_COPIES") == "true";
   flags.deadline = variable(pod, "RESTORE_PREPARATION_DEADLINE");
   flags.pod_name = kube::key_of(pod).name;
   flags.pod_uid = kube::uid_of(pod);
