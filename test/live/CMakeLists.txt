@@ -1,5 +1,5 @@
 # Stories with real OpenBao servers in the sandbox: as an ordinary user, without Kubernetes.
-foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby older_primary)
+foreach(story create readiness acme audit copied end lease volume volume_full upgrade keys renamed return transit transit_changes changes recovery_keys plugins awskms pkcs11 cloud_seals take_over taken_over group move_in other_network standby)
   add_test(NAME live_${story}
            COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES
@@ -91,7 +91,7 @@ add_test(NAME live_edits_table COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(live_edits_table PROPERTIES LABELS live TIMEOUT 60)
 baokeeper_in_gate(baokeeper live_edits_table)
 
-foreach(path health/hung_leader health/next_start health/no_harm login/logins raft/forwarded_limits raft/large_write snapshots/newest_copy
+foreach(path health/hung_leader health/next_start health/no_harm login/logins raft/forwarded_limits raft/large_write raft/older_primary snapshots/newest_copy
              snapshots/rehearsal_copies snapshots/undo reads/reads reads/released_cluster)
   get_filename_component(story ${path} NAME)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${path}_test.py)

@@ -160,44 +160,20 @@ async::Task<void> measure_lag(const Services& services,
   }
 }
 
-/// A leader has every entry that any server has applied, unless it came back from older volumes.
-/// Our servers answered before it is asked here, so writes in between do no harm.
-async::Task<bool> is_ahead_of(const Services& services,
-                              bao::Endpoint leader,
-                              std::uint64_t highest_index) {
-  const auto front =
-      co_await async::with_deadline<bao::LeaderStatus>(services.clock,
-                                                       services.clock.now() + servers::kPatience,
-                                                       services.bao.leader(std::move(leader)));
-  const bool is_ahead = front && front->is_self && highest_index > front->committed_index;
-  co_return is_ahead;
-}
-
 async::Task<void> note_lag(const Services& services,
                            api::StandbyStatus status,
                            Places places,
                            Memory& memory,
                            Observation& seen) {
   std::vector<bao::Endpoint> ours;
-  std::uint64_t highest_index = 0;
   for (const auto& [ordinal, server] : seen.ours.servers) {
     if (server.answered && !server.sealed) {
       ours.push_back(places.at(seen.ours.pod_name(ordinal)));
-      highest_index = std::max(highest_index, server.applied_index);
     }
   }
-  bool is_ahead = false;
   if (!seen.peer_leader.empty()) {
-    const bao::Endpoint leader = places.at(seen.peer_leader);
-    // Only a suspicion is worth another request.
-    if (highest_index > seen.theirs.at(seen.peer_leader).applied_index) {
-      is_ahead = co_await is_ahead_of(services, leader, highest_index);
-    }
-    co_await measure_lag(services, leader, std::move(ours), memory);
+    co_await measure_lag(services, places.at(seen.peer_leader), std::move(ours), memory);
   }
-  // It takes two looks, because a leader may not know yet that it has a successor.
-  seen.is_ahead = is_ahead && memory.ahead_of == seen.peer_leader;
-  memory.ahead_of = is_ahead ? seen.peer_leader : "";
   const WallTime now = services.clock.wall_now();
   memory.caught_up_at = memory.caught_up_at.value_or(status.behind_since.value_or(now));
   seen.caught_up_at = memory.caught_up_at;
@@ -277,6 +253,11 @@ async::Task<Observation> observe(const Services& services,
     const auto raft = co_await servers::raft_now(services, cluster, leader->second, memory);
     seen.raft = raft ? std::optional(*raft) : std::nullopt;
     seen.login_trouble = raft || is_transient(raft.error().kind) ? "" : raft.error().message;
+  }
+  if (status.phase == api::StandbyPhase::Following) {
+    co_await note_rollback(services, places, memory.suspicion, seen);
+  } else {
+    memory.suspicion = {};
   }
   co_return seen;
 }

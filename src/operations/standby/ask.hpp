@@ -4,6 +4,7 @@
 #pragma once
 
 #include "../cluster_memory.hpp"
+#include "ask_rollback.hpp"
 #include "observation.hpp"
 
 #include "baokeeper/operations/operations.hpp"
@@ -22,7 +23,7 @@ struct Memory : ClusterMemory {
   };
   std::optional<Mark> mark;
   std::optional<WallTime> caught_up_at;
-  std::string ahead_of;  // the leader that a server here was ahead of at the last look
+  Suspicion suspicion;
   async::TimePoint next_look{};
 };
 

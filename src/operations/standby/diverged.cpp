@@ -68,6 +68,18 @@ Step decide_diverged(Record record, const Observation& seen) {
   if (standby_of(record).was_ahead) {
     return wait(std::move(record), "SitesDiverged", why_ahead_diverges(seen));
   }
+  if (seen.cannot_forward) {
+    return wait(
+        std::move(record),
+        "SitesDiverged",
+        fmt::format("The servers here cannot forward to {}. If the primary came back from a "
+                    "backup of its volumes, their data differs from its data; replace it: "
+                    "kubectl baokeeper rejoin {} -n {}. Otherwise check that they reach it "
+                    "on port 8201.",
+                    seen.peer_leader,
+                    seen.cluster,
+                    seen.namespace_));
+  }
   if (standby_of(record).phase == StandbyPhase::Following) {
     return wait(
         std::move(record),

@@ -105,7 +105,7 @@ void note_observation(api::StandbyStatus& status, const Observation& seen) {
   note_peer_servers(status, seen);
   if (status.phase == api::StandbyPhase::Following) {
     note_lag(status, seen);
-    status.was_ahead = status.was_ahead || seen.is_ahead;
+    status.was_ahead = status.was_ahead || seen.was_ahead;
   }
 }
 

@@ -52,7 +52,10 @@ struct Observation {
   /// writes, and how long before the end of the measurement that was.
   std::optional<WallTime> caught_up_at;
   std::chrono::milliseconds lag{0};
-  bool is_ahead = false;  // a server here has applied entries that the peer's leader does not have
+  bool was_ahead = false;  // a server here has applied entries that the peer's leader never had
+  /// A server here has the leader's index, and yet cannot forward to it. Either it was ahead and
+  /// the same pod leads again, or the link works only one way.
+  bool cannot_forward = false;
 
   /// The names of our voters-to-be, which are their ids in Raft.
   std::vector<std::string> our_ids() const;

@@ -8,7 +8,7 @@ import tempfile
 
 from dev.sandbox.volumes import CLAIMS
 from dev.stage import node
-from dev.stage.clients import plugin, two_sites
+from dev.stage.clients import backing_up, plugin, restoring, two_sites
 from dev.stage.clients.cluster import Cluster
 from dev.stage.waiting import stays, until
 from test.live.live_story import LiveStory, main
@@ -23,18 +23,42 @@ class OlderPrimary(LiveStory):
         until("a new pod", lambda: (self.vault.pod(0) or pod)["metadata"]["uid"] != pod["metadata"]["uid"])
         self.vault.wait_running()
 
-    def test_a_standby_that_was_ahead_says_so_until_it_rejoins(self):
+    def lose_writes(self, count):
+        """Gives the standby, which has that many writes more than the primary."""
         self.vault.create(1).wait_running()
         self.vault.enable_store()
         west = two_sites.add_standby(self.vault, Cluster(f"{self.namespace}-west", "west"), replicas=1)
         backup = self.enterContext(tempfile.TemporaryDirectory())
         self.replace_server(lambda volume: subprocess.run(["cp", "-a", f"{volume}/.", backup], check=True))
-        for number in range(50):
+        for number in range(count):
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"lost-{number}", "yes"))
         two_sites.wait_role(west, "Following")
 
         self.replace_server(lambda volume: subprocess.run(["cp", "-a", "--remove-destination", f"{backup}/.", volume], check=True))
-        west.wait_condition("Ready", "SitesDiverged", "False")
+        return west
+
+    def test_a_standby_that_is_far_ahead(self):
+        self.says_so_until_it_rejoins(self.lose_writes(50))
+
+    def test_a_standby_that_the_primary_passes_in_its_election(self):
+        self.says_so_until_it_rejoins(self.lose_writes(1))
+
+    def test_a_restore_of_a_snapshot_that_another_leader_took_is_no_divergence(self):
+        store = self.enterContext(backing_up.ObjectStore())
+        store.credentials(self.namespace)
+        self.vault.create(3, backup={"schedule": backing_up.NIGHTLY, "target": store.target()}).wait_running()
+        west = two_sites.add_standby(self.vault, Cluster(f"{self.namespace}-west", "west"), replicas=1)
+        backing_up.ask(self.vault, "now")
+        key = backing_up.wait_good(self.vault, 1)["lastBackupName"]
+        leader = self.vault.leader()
+        self.vault.leader_endpoint().call("PUT", "sys/step-down", token=self.vault.token())
+        until("another leader", lambda: self.vault.leader() not in (None, leader))
+        restoring.create(self.vault, "back", store, key)
+        restoring.wait_over(self.vault, "back")
+        stays("the standby is content", lambda: two_sites.role(west).get("waitingReason") != "SitesDiverged", 90)
+
+    def says_so_until_it_rejoins(self, west):
+        west.wait_condition("Ready", "SitesDiverged", "False", 120)
         for number in range(100):  # the primary passes the standby's index
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"new-{number}", "yes"))
         stays("the standby still says so", lambda: two_sites.role(west).get("waitingReason") == "SitesDiverged", 25)
@@ -49,4 +73,4 @@ class OlderPrimary(LiveStory):
 if __name__ == "__main__":
     if sys.argv[-1] != "--inside":
         plugin.build()
-    main()
+    main(store=True)

@@ -1,0 +1,28 @@
+// Notices a primary that came back from older volumes. Its Raft still lists the standby, whose
+// servers keep what they have applied and skip the primary's new entries up to that index. Their
+// data then differs for good, although the indexes agree again. Lifetime: Services, Suspicion and
+// Observation outlive the call. Reactor thread only.
+#pragma once
+
+#include "observation.hpp"
+
+#include "baokeeper/operations/operations.hpp"
+
+namespace baokeeper::operations::standby {
+
+/// Since when each sign has been seen at every look, under one leader of the peer.
+struct Suspicion {
+  std::string leader;
+  std::optional<async::TimePoint> was_ahead_since;
+  std::optional<async::TimePoint> cannot_forward_since;
+};
+
+/// Sets `seen.was_ahead` and `seen.cannot_forward`. `places`: where the servers of both sites
+/// answer.
+/// REQUIRES: `seen` has the lag and Raft's members of this look
+async::Task<void> note_rollback(const Services& services,
+                                std::map<std::string, bao::Endpoint> places,
+                                Suspicion& suspicion,
+                                Observation& seen);
+
+}  // namespace baokeeper::operations::standby
