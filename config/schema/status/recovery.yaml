@@ -190,6 +190,11 @@ StandbyStatus:
         A server of this standby had applied entries that the primary does not have, so its data differs from
         the primary's until it rejoins or is promoted.
       type: boolean
+    cannotForwardTo:
+      description: >-
+        The leader, with the time of its election, to which a server of this standby cannot forward although it
+        has that leader's index. If this lasts until the next election, wasAhead is set.
+      type: string
     switchRequestedAt:
       description: When a switch-over was requested; absent once it has begun.
       type: string

@@ -3011,6 +3011,11 @@ spec:
                     description: spec.backup.target of the cluster when that snapshot was taken.
                     type: object
                     x-kubernetes-preserve-unknown-fields: true
+                  copyOf:
+                    description: >-
+                      The original, if this restore undoes one that made a copy. A restore of that snapshot isolates
+                      the cluster again.
+                    type: string
                   unavailable:
                     description: Why there is no such snapshot, so that the restore cannot be undone.
                     type: string

@@ -1806,6 +1806,7 @@ constexpr StandbyStatus::StandbyStatus(const Field* up, const char* own_name) : 
   , measuredAt(this, "measuredAt")
   , behindSince(this, "behindSince")
   , wasAhead(this, "wasAhead")
+  , cannotForwardTo(this, "cannotForwardTo")
   , switchRequestedAt(this, "switchRequestedAt")
   , waitingFor(this, "waitingFor")
   , waitingReason(this, "waitingReason")
@@ -2329,6 +2330,7 @@ constinit const RestoreSpec kRestoreSpec(nullptr, "");
 constexpr RestoreStatusUndo::RestoreStatusUndo(const Field* up, const char* own_name) : Block(up, own_name)
   , snapshot(this, "snapshot")
   , target(this, "target")
+  , copyOf(this, "copyOf")
   , unavailable(this, "unavailable")
 {}
 constinit const RestoreStatusUndo kRestoreStatusUndo(nullptr, "");

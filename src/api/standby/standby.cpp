@@ -70,6 +70,7 @@ void describe(MemberTable& table, StandbyStatus& status) {
   table.add(key.measuredAt, status.measured_at);
   table.add(key.behindSince, status.behind_since);
   table.add(key.wasAhead, status.was_ahead);
+  table.add(key.cannotForwardTo, status.cannot_forward_to);
   table.add(key.switchRequestedAt, status.switch_requested_at);
   table.add(key.waitingFor, status.waiting_for);
   table.add(key.waitingReason, status.waiting_reason);

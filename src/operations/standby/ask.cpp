@@ -255,7 +255,8 @@ async::Task<Observation> observe(const Services& services,
     seen.login_trouble = raft || is_transient(raft.error().kind) ? "" : raft.error().message;
   }
   if (status.phase == api::StandbyPhase::Following) {
-    co_await note_rollback(services, places, memory.suspicion, seen);
+    co_await note_rollback(
+        services, places, !status.cannot_forward_to.empty(), memory.suspicion, seen);
   } else {
     memory.suspicion = {};
   }

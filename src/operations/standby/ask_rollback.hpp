@@ -17,11 +17,12 @@ struct Suspicion {
   std::optional<async::TimePoint> cannot_forward_since;
 };
 
-/// Sets `seen.was_ahead` and `seen.cannot_forward`. `places`: where the servers of both sites
-/// answer.
+/// Sets `seen.was_ahead` and the members after it. `places`: where the servers of both sites
+/// answer. `is_in_doubt`: status says that a server cannot forward.
 /// REQUIRES: `seen` has the lag and Raft's members of this look
 async::Task<void> note_rollback(const Services& services,
                                 std::map<std::string, bao::Endpoint> places,
+                                bool is_in_doubt,
                                 Suspicion& suspicion,
                                 Observation& seen);
 

@@ -185,7 +185,8 @@ Step decide_led(Record record, const Observation& seen) {
   const StandbyStatus status = standby_of(record);
   // A primary that came back from a snapshot or a survivor has the same cluster ID and may have a
   // higher index, so nothing proves that it has every write that the servers here have.
-  if (has_other_data(seen) || has_outsider(seen) || status.was_ahead || seen.cannot_forward) {
+  if (has_other_data(seen) || has_outsider(seen) || status.was_ahead ||
+      !status.cannot_forward_to.empty()) {
     return decide_diverged(std::move(record), seen);
   }
   if (!seen.raft) {

@@ -34,7 +34,7 @@ std::string choices_of_standby(const Observation& seen) {
 }
 
 std::string why_ahead_diverges(const Observation& seen) {
-  return "The primary went on from older data than the servers here had, so " +
+  return "The primary seems to have gone on from older data than the servers here had, so " +
          choices_of_standby(seen);
 }
 
@@ -68,7 +68,7 @@ Step decide_diverged(Record record, const Observation& seen) {
   if (standby_of(record).was_ahead) {
     return wait(std::move(record), "SitesDiverged", why_ahead_diverges(seen));
   }
-  if (seen.cannot_forward) {
+  if (!standby_of(record).cannot_forward_to.empty()) {
     return wait(
         std::move(record),
         "SitesDiverged",
@@ -110,11 +110,12 @@ void keep_diverged(StandbyStatus& status, const std::string& peer, const Observa
   const bool leads = status.phase == StandbyPhase::Leading;
   const bool joined =
       seen.raft && (leads ? member_answers(status, seen) : all_ours_listed(seen, false));
-  if ((joined && !status.was_ahead) || status.has_diverged()) {
+  const bool is_ahead = status.was_ahead || !status.cannot_forward_to.empty();
+  if ((joined && !is_ahead) || status.has_diverged()) {
     return;
   }
   status.waiting_reason = "SitesDiverged";
-  if (status.was_ahead) {
+  if (is_ahead) {
     status.waiting_for = why_ahead_diverges(seen);
     return;
   }

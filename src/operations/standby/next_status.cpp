@@ -61,6 +61,23 @@ void note_lag(api::StandbyStatus& status, const Observation& seen) {
   }
 }
 
+/// A link that worked only one way is proven by its repair under the same leader. An election lets
+/// servers with other data forward again too, so after it they count as such.
+void note_divergence(api::StandbyStatus& status, const Observation& seen) {
+  status.was_ahead = status.was_ahead || seen.was_ahead;
+  if (seen.leadership.empty()) {
+    return;
+  }
+  if (status.cannot_forward_to.empty()) {
+    status.cannot_forward_to = seen.cannot_forward && !status.was_ahead ? seen.leadership : "";
+  } else if (status.cannot_forward_to != seen.leadership) {
+    status.was_ahead = true;
+    status.cannot_forward_to.clear();
+  } else if (seen.all_forward) {
+    status.cannot_forward_to.clear();
+  }
+}
+
 }  // namespace
 
 std::vector<std::string> Observation::our_ids() const {
@@ -105,7 +122,7 @@ void note_observation(api::StandbyStatus& status, const Observation& seen) {
   note_peer_servers(status, seen);
   if (status.phase == api::StandbyPhase::Following) {
     note_lag(status, seen);
-    status.was_ahead = status.was_ahead || seen.was_ahead;
+    note_divergence(status, seen);
   }
 }
 

@@ -56,6 +56,9 @@ struct Observation {
   /// A server here has the leader's index, and yet cannot forward to it. Either it was ahead and
   /// the same pod leads again, or the link works only one way.
   bool cannot_forward = false;
+  /// These two are asked for only while that is so, or status says so.
+  bool all_forward = false;
+  std::string leadership;  // "POD since TIME"
 
   /// The names of our voters-to-be, which are their ids in Raft.
   std::vector<std::string> our_ids() const;

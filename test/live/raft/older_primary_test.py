@@ -61,6 +61,7 @@ class OlderPrimary(LiveStory):
         west.wait_condition("Ready", "SitesDiverged", "False", 120)
         for number in range(100):  # the primary passes the standby's index
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"new-{number}", "yes"))
+        self.replace_server(lambda volume: None)  # after an election the standby forwards again
         stays("the standby still says so", lambda: two_sites.role(west).get("waitingReason") == "SitesDiverged", 25)
 
         for words in (["rejoin", "west", "--yes"], ["switch-over", "west"]):

@@ -70,6 +70,7 @@ struct StandbyStatus : Progress {
   std::optional<WallTime> measured_at;
   std::optional<WallTime> behind_since;
   bool was_ahead = false;  // of the primary; Raft does not take back what a server has applied
+  std::string cannot_forward_to;  // "POD since TIME"
   std::optional<WallTime> switch_requested_at;
   std::string message;  // why the last request was refused
 

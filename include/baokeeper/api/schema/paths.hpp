@@ -2000,6 +2000,7 @@ struct StandbyStatus : Block {
   Text measuredAt;
   Text behindSince;
   Flag wasAhead;
+  Text cannotForwardTo;
   Text switchRequestedAt;
   Text waitingFor;
   Text waitingReason;
@@ -2573,6 +2574,7 @@ struct RestoreStatusUndo : Block {
   constexpr RestoreStatusUndo(const Field*, const char*);
   UpgradeSnapshot snapshot;
   Block target;
+  Text copyOf;
   Text unavailable;
 };
 extern const RestoreStatusUndo kRestoreStatusUndo;
