@@ -8,6 +8,7 @@
 #include "../login/check_logins.hpp"
 #include "../login/shared_login.hpp"
 #include "../objects/live_set.hpp"
+#include "../return/prove_isolation.hpp"
 #include "../steps.hpp"
 
 #include "baokeeper/api/backup/restore_copy.hpp"
@@ -123,6 +124,9 @@ async::Task<Next> step_clients_admitted(Pass& pass) {
 }
 
 async::Task<Next> step_copy_isolated(Pass& pass) {
+  if (api::is_kept_copy(pass.cluster)) {
+    co_await remove_proof(pass);  // an operator that has lost its lease may have made some late
+  }
   const api::Cluster& cluster = pass.cluster;
   if (resources::lacks_kms_networks(cluster)) {
     pass.problem("CopyIsolated",

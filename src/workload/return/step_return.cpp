@@ -136,11 +136,8 @@ std::optional<api::UpgradeStatus> unfinished_upgrade(const Pass& pass) {
 
 async::Task<bool> step_return(Pass& pass) {
   const bool restored = is_restored_object(pass);
-  if (!restored &&
-      pass.services.store.of_cluster(pass.cluster.key, kube::kPersistentVolumeClaims).empty()) {
-    co_return true;
-  }
-  // The watch may still show the volumes of a cluster that was deleted with all of them.
+  // The watch may still show the volumes of a cluster that was deleted with all of them, and not
+  // yet those that were copied a moment ago.
   const auto claims = co_await list_data_claims(pass);
   if (!claims) {
     co_return false;
