@@ -87,6 +87,11 @@ bool is_seal_key_id(std::string_view text) {
          std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
 }
 
+std::string_view distinct_original(const Manifest& manifest) {
+  const bool is_same = manifest.copy_of == manifest.namespace_ + "/" + manifest.cluster;
+  return is_same ? std::string_view() : manifest.copy_of;
+}
+
 std::string to_text(const Manifest& manifest) {
   json::object members{{"format", kFormat},
                        {"key", manifest.key},
@@ -175,7 +180,8 @@ std::optional<Manifest> parse_manifest(std::string_view text) {
       other != nullptr && other->is_string()) {
     manifest.other_data = std::string(other->get_string());
   }
-  manifest.copy_of = reader.optional_text("copyOf");
+  constexpr std::size_t kLongestClusterKey = 63 + 1 + 253;
+  manifest.copy_of = reader.optional_text("copyOf").substr(0, kLongestClusterKey);
   manifest.peer = reader.optional_text("peer");
   if (const auto since = parse_rfc3339(reader.optional_text("unfollowedPrimarySince"))) {
     manifest.unfollowed_primary_since = std::chrono::floor<std::chrono::seconds>(*since);

@@ -159,6 +159,7 @@ struct RestoreUndo {
   std::optional<UpgradeSnapshot> snapshot{};
   Object target{};            // spec.backup.target, where that snapshot goes
   std::string unavailable{};  // why there is none, as the end of a sentence
+  std::string copy_of{};      // the original, if this restore ends the isolation of a copy
 
   bool is_stored() const { return snapshot && snapshot->completed_at; }
 

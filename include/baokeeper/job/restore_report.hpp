@@ -69,6 +69,7 @@ struct RestoreReport {
   // newest snapshot that they could open, if there is one.
   std::string missing_seal_key_id{};
   std::string readable_key{};
+  std::string copy_of{};  // of a restore that has succeeded: the original that the manifest names
 
   /// Accepted, and its effect verified.
   bool succeeded() const { return failure == RestoreFailure::None; }

@@ -63,6 +63,10 @@ bool is_digest(std::string_view text);
 /// Whether `text` can be the name of a seal key in a manifest, a report and a message.
 bool is_seal_key_id(std::string_view text);
 
+/// `copy_of`, if it tells the original from the copy; else "". A copy in another Kubernetes may
+/// have the same NAMESPACE/NAME.
+std::string_view distinct_original(const Manifest& manifest);
+
 /// JSON, for programs and for people.
 std::string to_text(const Manifest& manifest);
 

@@ -1,5 +1,6 @@
 #include "baokeeper/api/backup/restore_undo.hpp"
 
+#include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/text.hpp"
 
@@ -27,6 +28,11 @@ std::string why_it_is_final(const RestoreStatus& status) {
   return status.undo && !status.undo->unavailable.empty()
              ? "The restore cannot be undone: " + as_sentence(status.undo->unavailable)
              : "";
+}
+
+std::string undo_operation_id(std::string_view restore_uid) {
+  constexpr std::size_t kIdDigits = 8;
+  return sha256_hex(restore_uid).substr(0, kIdDigits);
 }
 
 }  // namespace baokeeper::api

@@ -110,6 +110,7 @@ void describe(MemberTable& table, RestoreUndo& undo) {
   const auto& key = schema::kRestoreStatus.undo;
   table.add(key.snapshot, undo.snapshot);
   table.add(key.target, undo.target);
+  table.add(key.copyOf, undo.copy_of);
   table.add(key.unavailable, undo.unavailable);
 }
 

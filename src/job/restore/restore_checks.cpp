@@ -164,11 +164,8 @@ RestoreOutcome doubt_of_copy(const StoredSnapshot& stored,
                              const std::string& cluster,
                              const std::string& cluster_id) {
   const auto* manifest = fitting_manifest(stored);
-  if (manifest == nullptr || manifest->copy_of.empty() || manifest->cluster_id == cluster_id) {
-    return std::nullopt;
-  }
-  // A copy in another Kubernetes may have the original's name, which then proves nothing.
-  if (manifest->copy_of == cluster && manifest->namespace_ + "/" + manifest->cluster != cluster) {
+  if (manifest == nullptr || manifest->copy_of.empty() || manifest->cluster_id == cluster_id ||
+      snapshot::distinct_original(*manifest) == cluster) {
     return std::nullopt;
   }
   return unfit("CopyNotIsolated",

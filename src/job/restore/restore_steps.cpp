@@ -188,6 +188,7 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
   report.readable_key = readable_key_;
   if (const auto* manifest = fitting_manifest(stored_)) {
     report.snapshot_version = manifest->version;
+    report.copy_of = trouble ? std::string_view() : snapshot::distinct_original(*manifest);
   }
   if (effect_ && effect_->sight().leader) {
     report.cluster_id = effect_->sight().leader->health.cluster_id;

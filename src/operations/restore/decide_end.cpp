@@ -45,10 +45,7 @@ Step decide_release(const api::Restore& restore, const Observation& seen) {
   }
   if (seen.cluster && lock::is_mine(seen.cluster->lock, claim_of(restore))) {
     // The marks go before the lock, or the next restore would rely on an isolation that then ends.
-    const bool has_own_data =
-        marked_in_vain(restore, seen) ||
-        (seen.copy.is_undone && restore.status.phase == RestorePhase::Completed);
-    return act(has_own_data ? Act::UnmarkCopy : Act::ReleaseLock);
+    return act(decide_final_marks(restore, seen).value_or(Act::ReleaseLock));
   }
   if (runs(seen.job)) {
     return act(Act::DeleteJob);

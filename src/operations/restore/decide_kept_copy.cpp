@@ -80,4 +80,25 @@ bool marked_in_vain(const api::Restore& restore, const Observation& seen) {
          (!status.submission_claim || status.failure_reason == "SealMismatch");
 }
 
+std::optional<Act> decide_final_marks(const api::Restore& restore, const Observation& seen) {
+  if (marked_in_vain(restore, seen)) {
+    return Act::UnmarkCopy;
+  }
+  if (restore.status.phase != api::RestorePhase::Completed || !seen.copy.marked) {
+    return std::nullopt;
+  }
+  if (seen.copy.is_undone) {
+    return Act::UnmarkCopy;
+  }
+  if (!seen.copy.marked_by_it || !seen.report || seen.report->copy_of.empty()) {
+    return std::nullopt;
+  }
+  // The key named a copy. Only the snapshot's manifest has named the original.
+  const std::string& original = seen.report->copy_of;
+  if (original == restore.cluster().text()) {
+    return api::replaces_original(restore) == false ? std::nullopt : std::optional(Act::UnmarkCopy);
+  }
+  return original == seen.copy.marked_original ? std::nullopt : std::optional(Act::MarkCopy);
+}
+
 }  // namespace baokeeper::operations::restore

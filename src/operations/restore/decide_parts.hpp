@@ -35,6 +35,8 @@ std::optional<Step> decide_proof(const api::Restore& restore, const Observation&
 std::optional<Step> decide_marks(const api::Restore& restore, const Observation& seen);
 /// Whether it has marked a cluster that has kept its own data.
 bool marked_in_vain(const api::Restore& restore, const Observation& seen);
+/// What the end of a restore changes of the marks, now that it is known which data the cluster has.
+std::optional<Act> decide_final_marks(const api::Restore& restore, const Observation& seen);
 /// The new cluster's seal is not that of the snapshot: it refused it, or took it and stays sealed.
 Step target_of_another_seal(const api::Restore& restore, bool took_it);
 /// With clusterTemplate, after the Job: until the new cluster serves what was restored.

@@ -10,8 +10,7 @@
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/kube/list_whole.hpp"
 #include "baokeeper/resources/isolation.hpp"
-
-#include <algorithm>
+#include "baokeeper/snapshot/object_key.hpp"
 
 namespace baokeeper::operations::restore {
 namespace {
@@ -31,17 +30,20 @@ api::Cluster as_copy(const api::Restore& restore, const api::Cluster* cluster) {
   return copy;
 }
 
-/// Whether `restore` brings back the data from before the restore that made `copy` a copy.
-bool undoes_copy(const kube::Store& store, const api::Restore& restore, const api::Cluster& copy) {
-  return std::ranges::any_of(
-      store.of_cluster(copy.key, kube::kOpenBaoRestores), [&](const kube::Cached* cached) {
-        if (cached->uid() != copy.annotation(api::kCopyByAnnotation)) {
-          return false;
-        }
-        const auto marker = api::parse_restore(kube::Store::parse(*cached));
-        return marker && marker->status.undo && marker->status.undo->is_stored() &&
-               marker->status.undo->snapshot->key == restore.source().key;
-      });
+/// The earlier restore that `restore` undoes.
+std::optional<api::Restore> undone_restore(const kube::Store& store, const api::Restore& restore) {
+  const std::string key = restore.source().key;
+  if (!snapshot::is_pre_restore(key)) {
+    return std::nullopt;
+  }
+  for (const auto* cached : store.of_cluster(restore.cluster(), kube::kOpenBaoRestores)) {
+    auto earlier = api::parse_restore(kube::Store::parse(*cached));
+    if (earlier && earlier->status.undo && earlier->status.undo->is_stored() &&
+        earlier->status.undo->snapshot->key == key) {
+      return std::move(earlier).value();
+    }
+  }
+  return std::nullopt;
 }
 
 }  // namespace
@@ -81,9 +83,15 @@ CopyView observe_copy(const kube::Store& store,
   } else if (cluster != nullptr) {
     view.marked = api::is_kept_copy(*cluster);
     view.marked_by_it = cluster->annotation(api::kCopyByAnnotation) == restore.uid;
-    view.is_undone = view.marked && undoes_copy(store, restore, *cluster);
+    view.marked_original = cluster->annotation(api::kCopyOfAnnotation);
+    if (const auto undone = undone_restore(store, restore); undone && undone->status.undo) {
+      view.is_undone = view.marked && cluster->annotation(api::kCopyByAnnotation) == undone->uid;
+      view.known_original =
+          api::replaces_original(restore) == true ? "" : undone->status.undo->copy_of;
+    }
     view.has_own_policy = api::policy_mode(*cluster) == api::PolicyMode::Enabled;
-    view.unasked = checks && api::copying(restore, *cluster) != api::Copying::No;
+    view.unasked = checks && (api::copying(restore, *cluster) != api::Copying::No ||
+                              !view.known_original.empty());
   }
   view.unasked = view.unasked && !restore.deleting;
   return view;
@@ -132,7 +140,12 @@ async::Task<Outcome> create_proof(const Services& services,
   co_return co_await create_check_objects(services, std::move(objects));
 }
 
-kube::Object marks_patch(const api::Restore& restore, bool is_copy) {
+std::string_view true_original(const Observation& seen) {
+  return seen.report && !seen.report->copy_of.empty() ? seen.report->copy_of
+                                                      : seen.copy.known_original;
+}
+
+kube::Object marks_patch(const api::Restore& restore, bool is_copy, std::string_view original) {
   kube::Object annotations;
   for (const std::string_view name : api::kCopyAnnotations) {
     annotations[name] = nullptr;
@@ -140,6 +153,9 @@ kube::Object marks_patch(const api::Restore& restore, bool is_copy) {
   if (is_copy) {
     for (const auto& [name, value] : api::copy_marks(restore)) {
       annotations[name] = value;
+    }
+    if (!original.empty()) {
+      annotations[api::kCopyOfAnnotation] = original;
     }
   }
   return annotations;

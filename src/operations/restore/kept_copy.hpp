@@ -33,6 +33,11 @@ async::Task<Outcome> create_proof(const Services& services,
                                   std::string canary);
 
 /// The annotations of a merge patch that sets the marks, or removes them.
-kube::Object marks_patch(const api::Restore& restore, bool is_copy);
+/// `original`: "" unless it is another one than the source's key names.
+kube::Object marks_patch(const api::Restore& restore, bool is_copy, std::string_view original);
+
+/// The original that a snapshot of a copy names, which only the Job reads; or that an earlier
+/// restore has noted. "" where the source's key is all that tells.
+std::string_view true_original(const Observation& seen);
 
 }  // namespace baokeeper::operations::restore

@@ -82,6 +82,8 @@ struct CopyView {
   bool has_own_policy = true;    // spec.network.policy is Enabled
   bool policy_isolates = false;  // the cluster's NetworkPolicy has been written for a copy
   bool checker_exists = false;   // and is not being deleted
+  std::string marked_original;   // what the cluster's mark names
+  std::string known_original;    // of the source, where that is the snapshot before such an undo
   IsolationView proof;           // its finding is the checker's
 };
 

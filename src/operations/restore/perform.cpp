@@ -224,7 +224,7 @@ async::Task<Outcome> perform(const Services& services,
     case Act::UnmarkCopy: {
       kube::Object body = exactly(cluster->uid, cluster->resource_version);
       kube::make_at(body, {"metadata"})["annotations"] =
-          marks_patch(*restore, step.act == Act::MarkCopy);
+          marks_patch(*restore, step.act == Act::MarkCopy, true_original(seen));
       kube::Ref ref{kube::kOpenBaoClusters, cluster->key};
       outcome = co_await patch(services, std::move(ref), std::move(body));
       break;

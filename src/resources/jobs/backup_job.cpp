@@ -5,6 +5,7 @@
 #include "store_job.hpp"
 
 #include "baokeeper/api/backup/restore_copy.hpp"
+#include "baokeeper/api/backup/restore_undo.hpp"
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/job_containers.hpp"
@@ -67,9 +68,6 @@ void add_owner(Environment& environment, const api::Cluster& cluster) {
     return time ? format_rfc3339(*time) : std::string();
   };
   environment.add("BACKUP_ORIGIN", api::backup_origin(cluster));
-  if (api::is_kept_copy(cluster)) {
-    environment.add("BACKUP_COPY_OF", std::string(cluster.annotation(api::kCopyOfAnnotation)));
-  }
   environment.add("BACKUP_OWNER", cluster.uid);
   environment.add("BACKUP_FORMER_OWNERS", fmt::format("{}", fmt::join(former, ",")));
   environment.add("BACKUP_OWNER_CREATED", cluster.created);
@@ -123,6 +121,12 @@ Desired snapshot_job(const Inputs& inputs,
     job.environment.add("BACKUP_UNFOLLOWED_PRIMARY_SINCE", format_rfc3339(*since));
   }
   add_owner(job.environment, cluster);
+  // The restore that makes a copy marks the cluster while that still has its own data.
+  if (api::is_kept_copy(cluster) &&
+      order.attempt.operation !=
+          api::undo_operation_id(cluster.annotation(api::kCopyByAnnotation))) {
+    job.environment.add("BACKUP_COPY_OF", std::string(cluster.annotation(api::kCopyOfAnnotation)));
+  }
   job.environment.add("BACKUP_RECOVERY_LOGIN",
                       std::string(text_at(cluster.status, schema::kStatus.workload.recoveryLogin)));
   job.environment.add(kAuditSummaryVariable, audit_summary(cluster));

@@ -199,7 +199,7 @@ array server_ingress(const Inputs& inputs) {
       rules.push_back(Object{{"from", listener.from}, {"ports", array{tcp(listener.port)}}});
     }
   }
-  append(rules, old_servers_ingress(cluster));
+  append(rules, api::field_of_original(cluster).empty() ? old_servers_ingress(cluster) : array());
   append(rules, array_at(network, schema::kNetwork.ingressRules));
   return rules;
 }

@@ -8,6 +8,7 @@
 #include "baokeeper/job/snapshot_report.hpp"
 #include "baokeeper/objectstore/problem.hpp"
 #include "baokeeper/resources/backup_job.hpp"
+#include "baokeeper/snapshot/manifest.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
 #include <fmt/format.h>
@@ -250,11 +251,12 @@ std::string BackupCommands::lose_jobs(Arguments& arguments) {
   return lost.empty() ? "there is none\n" : "";
 }
 
-/// store: the keys of all objects in it.
+/// store: the keys of all objects in it, and the original that a manifest names.
 std::string BackupCommands::store(Arguments&) {
   std::string text;
   for (const auto& [key, object] : world().objects.objects()) {
-    text += key + "\n";
+    const auto manifest = snapshot::parse_manifest(object.bytes).value_or(snapshot::Manifest{});
+    text += key + (manifest.copy_of.empty() ? "" : " of a copy of " + manifest.copy_of) + "\n";
   }
   return text.empty() ? "empty\n" : text;
 }

@@ -14,4 +14,7 @@ std::string undo_command(const Restore& restore, const std::string& key);
 /// "The restore cannot be undone: ...", where status.undo says why; else "".
 std::string why_it_is_final(const RestoreStatus& status);
 
+/// Of the snapshot that the restore with this UID takes first.
+std::string undo_operation_id(std::string_view restore_uid);
+
 }  // namespace baokeeper::api

@@ -3,7 +3,6 @@
 
 #include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/backup/restore_undo.hpp"
-#include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
@@ -115,10 +114,9 @@ std::string login_advice(const api::Restore& restore, const Step& step) {
 }  // namespace
 
 SnapshotGate undo_gate(const api::Restore& restore) {
-  constexpr std::size_t kIdDigits = 8;
   const auto& execution = *restore.status.execution;
   SnapshotGate gate;
-  gate.operation_id = sha256_hex(restore.uid).substr(0, kIdDigits);
+  gate.operation_id = api::undo_operation_id(restore.uid);
   gate.snapshot = restore.status.undo ? restore.status.undo->snapshot : std::nullopt;
   // A copy for single secrets has its data by the time that the live cluster gives its snapshot.
   gate.phase_started_at =
@@ -142,6 +140,7 @@ void note_undo(api::RestoreStatus& status, const Step& step, const Observation& 
   if (step.change == Change::BeginSnapshot) {
     undo.snapshot = begun(*seen.undo.sight.next, seen.now);
     undo.target = seen.undo.target;
+    undo.copy_of = seen.copy.is_undone ? seen.copy.marked_original : "";
     status.message = fmt::format(
         "Job {} first takes a snapshot, so that the restore can be undone.", undo.snapshot->job);
   } else if (step.change == Change::FailSnapshot) {
