@@ -70,6 +70,8 @@ struct RestoreReport {
   std::string missing_seal_key_id{};
   std::string readable_key{};
   std::string copy_of{};  // of a restore that has succeeded: the original that the manifest names
+  std::string
+      original_uid{};  // or the UID of the cluster that took the snapshot, which was no copy
 
   /// Accepted, and its effect verified.
   bool succeeded() const { return failure == RestoreFailure::None; }

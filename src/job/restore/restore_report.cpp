@@ -65,7 +65,7 @@ bool fits(const RestoreReport& report, const ReportLimits& limits) {
          may_be(report.cluster_id, limits.cluster_id) && may_be(report.version, limits.version) &&
          may_be(report.snapshot_version, limits.version) &&
          may_be(report.missing_seal_key_id, kKeyLimit) && may_be(report.readable_key, kKeyLimit) &&
-         may_be(report.copy_of, kKeyLimit) &&
+         may_be(report.copy_of, kKeyLimit) && may_be(report.original_uid, kWordLimit) &&
          (!sent || (!report.target.empty() && !report.key.empty() && !report.digest.empty() &&
                     report.size > 0)) &&
          (!report.succeeded() || (!report.cluster_id.empty() && !report.version.empty()));
@@ -94,6 +94,9 @@ std::string text_with(const RestoreReport& report, std::size_t sentence_limit) {
   }
   if (!report.copy_of.empty()) {
     members["copyOf"] = report.copy_of;
+  }
+  if (!report.original_uid.empty()) {
+    members["originalUID"] = shortened(report.original_uid, kWordLimit);
   }
   return json::serialize(members);
 }
@@ -154,7 +157,8 @@ std::optional<RestoreReport> parse_restore_report(std::string_view text,
                        .snapshot_version = *snapshot_version,
                        .missing_seal_key_id = text_at(body, "missingSealKeyID").value_or(""),
                        .readable_key = text_at(body, "readableKey").value_or(""),
-                       .copy_of = text_at(body, "copyOf").value_or("")};
+                       .copy_of = text_at(body, "copyOf").value_or(""),
+                       .original_uid = text_at(body, "originalUID").value_or("")};
   return fits(report, limits) ? std::optional(std::move(report)) : std::nullopt;
 }
 

@@ -189,6 +189,7 @@ RestoreReport RestoreSteps::report(const RestoreOutcome& trouble) const {
   if (const auto* manifest = fitting_manifest(stored_)) {
     report.snapshot_version = manifest->version;
     report.copy_of = trouble ? std::string_view() : snapshot::distinct_original(*manifest);
+    report.original_uid = trouble || !manifest->copy_of.empty() ? "" : manifest->owner;
   }
   if (effect_ && effect_->sight().leader) {
     report.cluster_id = effect_->sight().leader->health.cluster_id;

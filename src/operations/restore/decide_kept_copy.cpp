@@ -87,7 +87,10 @@ std::optional<Act> decide_final_marks(const api::Restore& restore, const Observa
   if (restore.status.phase != api::RestorePhase::Completed || !seen.copy.marked) {
     return std::nullopt;
   }
-  if (seen.copy.is_undone) {
+  const bool has_own_data = seen.report && seen.cluster &&
+                            seen.report->original_uid == seen.cluster->uid &&
+                            api::replaces_original(restore) != false;
+  if (seen.copy.is_undone || has_own_data) {
     return Act::UnmarkCopy;
   }
   if (!seen.copy.marked_by_it || !seen.report || seen.report->copy_of.empty()) {
