@@ -51,6 +51,11 @@ reasons:
     do: >-
       Kill a former leader that hangs, as the message says, or repair the network between the pods (port 8201). If too few of these
       servers vote, bring the others back, or run kubectl baokeeper recover.
+  ServerDataDiffers:
+    under: [Degraded=True, Ready=False, Stalled=True, Event]
+    blocks_ready: true
+    means: Servers with [older volumes](../operations/return.md#velero) have elected each other, and this one had applied later writes. Its data differs for good.
+    do: While another server leads, [replace the volumes](../operations/volumes.md). The old ones stay.
   ServerCannotLead:
     under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
     means: >-

@@ -567,6 +567,7 @@
 /* SelfInitRunning */ {.under = " wait "},
 /* SentWithoutAnswer */ {.under = " OpenBaoConfiguration Event "},
 /* ServerCannotLead */ {.under = " Upgrading=False Degraded=True Stalled=True OpenBaoRestore Event "},
+/* ServerDataDiffers */ {.under = " Degraded=True Ready=False Stalled=True Event ", .blocks_ready = true},
 /* ServerDemoted */ {.under = " Event "},
 /* ServerError */ {.under = " Event Request Job "},
 /* ServerExits */ {.under = " Degraded=True "},

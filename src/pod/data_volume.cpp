@@ -102,7 +102,8 @@ bool has_whole_log(const std::string& directory) {
 }
 
 void DataVolume::glance() {
-  if (!told_ && pause_ == 0) {
+  is_overwritten_ = overwrites_.look();
+  if (!told_ && pause_ == 0 && !is_overwritten_) {
     // The first regular look removes what an earlier container has said. Only news cannot wait.
     const auto usage = usage_of(directory_);
     if (!usage || (volume_room(usage->total, usage->available) == VolumeRoom::Enough &&
@@ -125,6 +126,7 @@ void DataVolume::look() {
   had_log_ |= has_log;
   state_ = {volume_room(usage->total, usage->available, state_.room),
             is_lost                     ? kLostLog
+            : is_overwritten_           ? kOverwrittenLog
             : has_whole_log(directory_) ? kWholeLog
                                         : "",
             free_to_tell(state_.free, usage->available)};

@@ -2,6 +2,8 @@
 // The operator reads the answer from an annotation of the pod.
 #pragma once
 
+#include "raft_log/overwrite_watch.hpp"
+
 #include "baokeeper/base/volume_room.hpp"
 
 #include <cstdint>
@@ -40,7 +42,7 @@ class DataVolume {
  public:
   /// `account`: the directory with the pod's token, and the roots of the API server's certificate.
   DataVolume(std::string directory, std::string account)
-      : directory_(std::move(directory)), account_(std::move(account)) {}
+      : directory_(std::move(directory)), account_(std::move(account)), overwrites_(directory_) {}
 
   bool exists() const { return usage_of(directory_).has_value(); }
   /// To be called now and then. What could not be told is told again, ever more rarely.
@@ -51,6 +53,8 @@ class DataVolume {
 
  private:
   std::string directory_, account_;
+  OverwriteWatch overwrites_;
+  bool is_overwritten_ = false;
   VolumeState state_;
   std::optional<VolumeState> told_;  // none: an earlier container's word may still stand there
   VolumeState telling_;

@@ -54,6 +54,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_serving, .during_restore = true},
     {.run = step_seal_health},
     {.run = step_memory_kills},
+    {.run = step_overwritten_data, .primary_only = true},
     {.run = step_active_label},
     {.run = step_unseal},
     {.run = step_missing_pods},

@@ -64,6 +64,8 @@ async::Task<Next> step_named(Pass& pass);
 async::Task<Next> step_servers(Pass& pass);
 /// Reports servers whose disk or audit device hangs.
 async::Task<Next> step_serving(Pass& pass);
+/// Reports a server whose data differs from the leader's.
+async::Task<Next> step_overwritten_data(Pass& pass);
 /// Reports a seal that the running servers can no longer use.
 async::Task<Next> step_seal_health(Pass& pass);
 /// Counts the leases after a server was killed for memory.

@@ -60,7 +60,7 @@ baokeeper_stories(stories_of_backups backup_scheduled backup_retried backup_kill
 baokeeper_stories(stories_of_restores restore_killed_before restore_killed_after restore_operator_restarts restore_answer_lost
                   restore_comes_back restore_from_git_again restore_fresh_other_policy restore_fresh_cloud_seal restore_foreign_then_grow
                   restore_undone restore_without_snapshot)
-baokeeper_stories(stories_of_rights copy_beside_original copy_is_replaced copy_is_undone copy_is_deleted_in_foreground access_namespace_only)
+baokeeper_stories(stories_of_rights copy_beside_original copy_is_replaced volumes_overwritten_log copy_is_deleted_in_foreground access_namespace_only)
 baokeeper_stories(stories_of_manifests two_manifests access_stays_in_prefix access_deleted login_of_its_own rotated_password
                   mount_deleted_after_snapshot compared_after_restore)
 baokeeper_stories(stories_of_answers secret_id_into_secret secret_id_after_restore generated_password intermediate_ca rate_limited)

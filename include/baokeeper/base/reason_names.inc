@@ -567,6 +567,7 @@
 "SelfInitRunning",
 "SentWithoutAnswer",
 "ServerCannotLead",
+"ServerDataDiffers",
 "ServerDemoted",
 "ServerError",
 "ServerExits",

@@ -28,6 +28,8 @@ inline constexpr std::string_view kVolumeFreeAnnotation = "openbao.org/data-volu
 inline constexpr std::string_view kRaftLogAnnotation = "openbao.org/raft-log";
 inline constexpr std::string_view kWholeLog = "whole";
 inline constexpr std::string_view kLostLog = "gone";  // it was deleted under the running server
+/// A leader has overwritten entries that the server had applied, so its data differs for good.
+inline constexpr std::string_view kOverwrittenLog = "overwritten";
 
 /// Where the data volume is in a server's container.
 inline constexpr std::string_view kDataDirectory = "/bao/data";

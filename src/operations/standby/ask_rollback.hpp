@@ -1,6 +1,8 @@
 // Notices a primary that came back from older volumes. Its Raft still lists the standby, whose
 // servers keep what they have applied and skip the primary's new entries up to that index. Their
-// data then differs for good, although the indexes agree again. Lifetime: Services, Suspicion and
+// data then differs for good, although the indexes agree again. Their pods report that
+// (pod/raft_log/overwrite_watch.hpp), but only once the primary has reached that index, and only if
+// its term is another one. These signs need neither. Lifetime: Services, Suspicion and
 // Observation outlive the call. Reactor thread only.
 #pragma once
 

@@ -64,7 +64,9 @@ void note_lag(api::StandbyStatus& status, const Observation& seen) {
 /// A link that worked only one way is proven by its repair under the same leader. An election lets
 /// servers with other data forward again too, so after it they count as such.
 void note_divergence(api::StandbyStatus& status, const Observation& seen) {
-  status.was_ahead = status.was_ahead || seen.was_ahead;
+  status.was_ahead =
+      status.was_ahead || seen.was_ahead ||
+      std::ranges::any_of(seen.ours.pods, [](const auto& pod) { return pod.second.overwritten; });
   if (seen.leadership.empty()) {
     return;
   }

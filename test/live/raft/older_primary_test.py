@@ -43,6 +43,13 @@ class OlderPrimary(LiveStory):
     def test_a_standby_that_the_primary_passes_in_its_election(self):
         self.says_so_until_it_rejoins(self.lose_writes(1))
 
+    def test_a_standby_whose_primary_has_another_election_at_once(self):
+        west = self.lose_writes(5)
+        for number in range(20):
+            self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"early-{number}", "yes"))
+        self.replace_server(lambda volume: None)
+        self.says_so_until_it_rejoins(west)
+
     def test_a_restore_of_a_snapshot_that_another_leader_took_is_no_divergence(self):
         store = self.enterContext(backing_up.ObjectStore())
         store.credentials(self.namespace)
