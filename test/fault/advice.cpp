@@ -268,7 +268,8 @@ bool Advice::follow_reason(const std::string& reason, const std::string& message
              message.find("Remove spec.storage.replace") != std::string::npos) {
     desk_.edit({{"storage", kube::Object{{"replace", nullptr}}}});
   } else if (reason == "ReplacementFailed" || reason == "StorageClassChangeNotSupported" ||
-             reason == "StorageShrinkNotSupported" || reason == "StorageResizeNotSupported") {
+             reason == "StorageShrinkNotSupported" || reason == "StorageResizeNotSupported" ||
+             reason == "ServerDataDiffers") {
     desk_.perform(fmt::format("replace {} {}", desk_.name(), desk_.new_token()));
     desk_.perform("run 1m");
   } else if (const auto asked = message.find("is gone, delete pod ");

@@ -1,8 +1,8 @@
 // Notices a primary that came back from older volumes. Its Raft still lists the standby, whose
 // servers keep what they have applied and skip the primary's new entries up to that index. Their
 // data then differs for good, although the indexes agree again. Their pods report that
-// (pod/raft_log/overwrite_watch.hpp), but only once the primary has reached that index, and only if
-// its term is another one. These signs need neither. Lifetime: Services, Suspicion and
+// (pod/raft_log/overwrite_watch.hpp), but not if they run an earlier release of our program, or
+// if the primary's new term is the same as the lost one. Lifetime: Services, Suspicion and
 // Observation outlive the call. Reactor thread only.
 #pragma once
 

@@ -317,10 +317,14 @@ Step decide(const Record& before, const Observation& seen) {
     return go_on(std::move(record));
   }
   note_observation(status, seen);
-  const bool diverged = before.standby && before.standby->has_diverged();
+  // What this look has found counts at once, or a request that waits would be carried out.
+  const bool diverged = (before.standby && before.standby->has_diverged()) || status.was_ahead ||
+                        !status.cannot_forward_to.empty();
   const StandbyPhase phase = status.phase;
   Step step = decide_phase(std::move(record), *seen.peer, diverged, seen);
-  const bool rejoins = step.next.recovery && step.next.recovery->rejoin;
+  // status.recovery.rejoin stays set after a rejoin has ended.
+  const bool rejoins = step.next.recovery && step.next.recovery->rejoin &&
+                       step.next.recovery->phase != api::RecoveryPhase::Idle;
   if (diverged && !rejoins && standby_of(step.next).phase == phase) {
     keep_diverged(standby_of(step.next), seen.peer->name, seen);
   }

@@ -20,6 +20,16 @@ std::optional<std::uint64_t> logged_term(std::string_view raft_db, std::uint64_t
   return entry && entry->index == index ? std::optional(entry->term) : std::nullopt;
 }
 
+/// Either the new leader has not come as far as that entry, or it has another one there.
+bool has_lost(std::string_view raft_db, const VolumeReport& applied) {
+  const auto stored = find_in_bolt(raft_db, "logs", std::nullopt);
+  const auto last = stored ? parse_log_entry(*stored) : std::nullopt;
+  if (last && last->term > applied.term && last->index < applied.index) {
+    return true;
+  }
+  return logged_term(raft_db, applied.index).value_or(applied.term) != applied.term;
+}
+
 }  // namespace
 
 OverwriteWatch::OverwriteWatch(std::string data_directory)
@@ -41,11 +51,8 @@ bool OverwriteWatch::look() {
 }
 
 bool OverwriteWatch::see(std::string_view raft_db, std::string_view vault_db) {
-  if (applied_) {
-    const auto term = logged_term(raft_db, applied_->index);
-    if (term && *term != applied_->term) {
-      return std::exchange(is_suspect_, true);  // twice, because the file is written meanwhile
-    }
+  if (applied_ && has_lost(raft_db, *applied_)) {
+    return std::exchange(is_suspect_, true);  // twice, because the file is written meanwhile
   }
   is_suspect_ = false;
   const auto indexes = find_in_bolt(vault_db, "config", "latest_indexes");

@@ -95,9 +95,9 @@ void note_standby(Pass& pass) {
   const bool lasts =
       pass.debounce(reason.empty() ? Reason("StandbyBlocked") : reason,
                     pass.facts.paused ? std::string_view() : std::string_view(reason),
-                    lags       ? std::chrono::seconds{1}
-                    : diverged ? kDivergedPatience
-                               : kTroublePatience,
+                    lags || status.was_ahead ? std::chrono::seconds{1}
+                    : diverged               ? kDivergedPatience
+                                             : kTroublePatience,
                     "Standby");
   if (!lasts) {
     return;

@@ -14,9 +14,15 @@ using bolt_pages::vault_db;
 TEST(OverwriteWatch, FindsAnAppliedEntryWithAnotherTermAtTheSecondLook) {
   OverwriteWatch watch("");
   EXPECT_FALSE(watch.see(raft_db(3, 90), vault_db(3, 90)));
-  EXPECT_FALSE(watch.see(raft_db(4, 80), vault_db(3, 90))) << "the leader has not come so far";
   EXPECT_FALSE(watch.see(raft_db(4, 90), vault_db(4, 95)));
   EXPECT_TRUE(watch.see(raft_db(4, 90), vault_db(4, 99)));
+}
+
+TEST(OverwriteWatch, FindsALaterTermThatEndsBeforeTheAppliedEntry) {
+  OverwriteWatch watch("");
+  EXPECT_FALSE(watch.see(raft_db(3, 90), vault_db(3, 90)));
+  EXPECT_FALSE(watch.see(raft_db(4, 80), vault_db(3, 90)));
+  EXPECT_TRUE(watch.see(raft_db(4, 80), vault_db(3, 90)));
 }
 
 TEST(OverwriteWatch, PassesOverWhatRaftDoesEveryDay) {
