@@ -23,13 +23,23 @@ class OlderPrimary(LiveStory):
         until("a new pod", lambda: (self.vault.pod(0) or pod)["metadata"]["uid"] != pod["metadata"]["uid"])
         self.vault.wait_running()
 
-    def lose_writes(self, count):
-        """Gives the standby, which has that many writes more than the primary."""
+    def pause_server(self, while_stopped):
+        server = node.server_process(self.vault.pod(0))
+        os.kill(server, signal.SIGSTOP)
+        while_stopped(CLAIMS / self.vault.claims()["data-vault-0"]["metadata"]["uid"])
+        os.kill(server, signal.SIGCONT)
+
+    def lose_writes(self, count, stop):
+        """Gives the standby, which has that many writes more than the primary.
+
+        `stop` holds the server for the backup. If that is a restart, the lost writes have the term that the primary gets
+        again, so Raft sees no conflict and the standby's files show nothing.
+        """
         self.vault.create(1).wait_running()
         self.vault.enable_store()
         west = two_sites.add_standby(self.vault, Cluster(f"{self.namespace}-west", "west"), replicas=1)
         backup = self.enterContext(tempfile.TemporaryDirectory())
-        self.replace_server(lambda volume: subprocess.run(["cp", "-a", f"{volume}/.", backup], check=True))
+        stop(lambda volume: subprocess.run(["cp", "-a", f"{volume}/.", backup], check=True))
         for number in range(count):
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"lost-{number}", "yes"))
         two_sites.wait_role(west, "Following")
@@ -38,13 +48,13 @@ class OlderPrimary(LiveStory):
         return west
 
     def test_a_standby_that_is_far_ahead(self):
-        self.says_so_until_it_rejoins(self.lose_writes(50))
+        self.says_so_until_it_rejoins(self.lose_writes(50, self.replace_server))
 
     def test_a_standby_that_the_primary_passes_in_its_election(self):
-        self.says_so_until_it_rejoins(self.lose_writes(1))
+        self.says_so_until_it_rejoins(self.lose_writes(1, self.replace_server))
 
     def test_a_standby_whose_primary_has_another_election_at_once(self):
-        west = self.lose_writes(5)
+        west = self.lose_writes(5, self.pause_server)
         for number in range(20):
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"early-{number}", "yes"))
         self.replace_server(lambda volume: None)
