@@ -344,6 +344,10 @@ async::Task<Next> step_deletion(Pass& pass) {
     may_delete = co_await prove_no_data(pass);
   }
   if (may_delete == false) {
+    const bool exists = co_await still_exists(pass);
+    if (!exists) {
+      co_return Next::Continue;
+    }
     co_await step_claims(pass);
     done = co_await retain_secrets(pass);
     done = done && !pass.error;  // the next cluster goes on from the record on the volumes
