@@ -64,7 +64,7 @@ RestoreStatus:
           type: object
           x-kubernetes-preserve-unknown-fields: true
         copyOf:
-          description: The original, if this restore undoes one that made a copy. A restore of that snapshot isolates the cluster again.
+          description: The original, if the cluster was its copy until this restore. A restore of that snapshot isolates the cluster again.
           type: string
         unavailable:
           description: Why there is no such snapshot, so that the restore cannot be undone.

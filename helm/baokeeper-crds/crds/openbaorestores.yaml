@@ -3013,7 +3013,7 @@ spec:
                     x-kubernetes-preserve-unknown-fields: true
                   copyOf:
                     description: >-
-                      The original, if this restore undoes one that made a copy. A restore of that snapshot isolates
+                      The original, if the cluster was its copy until this restore. A restore of that snapshot isolates
                       the cluster again.
                     type: string
                   unavailable:

@@ -80,6 +80,13 @@ bool marked_in_vain(const api::Restore& restore, const Observation& seen) {
          (!status.submission_claim || status.failure_reason == "SealMismatch");
 }
 
+bool brings_own_data_back(const api::Restore& restore, const Observation& seen) {
+  const bool has_own_data = seen.report && seen.cluster &&
+                            seen.report->original_uid == seen.cluster->uid &&
+                            api::replaces_original(restore) != false;
+  return seen.copy.marked && (seen.copy.is_undone || has_own_data);
+}
+
 std::optional<Act> decide_final_marks(const api::Restore& restore, const Observation& seen) {
   if (marked_in_vain(restore, seen)) {
     return Act::UnmarkCopy;
@@ -87,10 +94,7 @@ std::optional<Act> decide_final_marks(const api::Restore& restore, const Observa
   if (restore.status.phase != api::RestorePhase::Completed || !seen.copy.marked) {
     return std::nullopt;
   }
-  const bool has_own_data = seen.report && seen.cluster &&
-                            seen.report->original_uid == seen.cluster->uid &&
-                            api::replaces_original(restore) != false;
-  if (seen.copy.is_undone || has_own_data) {
+  if (brings_own_data_back(restore, seen)) {
     return Act::UnmarkCopy;
   }
   if (!seen.copy.marked_by_it || !seen.report || seen.report->copy_of.empty()) {

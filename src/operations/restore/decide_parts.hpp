@@ -35,6 +35,8 @@ std::optional<Step> decide_proof(const api::Restore& restore, const Observation&
 std::optional<Step> decide_marks(const api::Restore& restore, const Observation& seen);
 /// Whether it has marked a cluster that has kept its own data.
 bool marked_in_vain(const api::Restore& restore, const Observation& seen);
+/// Whether a cluster that is marked as a copy gets data of its own, which ends its isolation.
+bool brings_own_data_back(const api::Restore& restore, const Observation& seen);
 /// What the end of a restore changes of the marks, now that it is known which data the cluster has.
 std::optional<Act> decide_final_marks(const api::Restore& restore, const Observation& seen);
 /// The new cluster's seal is not that of the snapshot: it refused it, or took it and stays sealed.

@@ -140,7 +140,6 @@ void note_undo(api::RestoreStatus& status, const Step& step, const Observation& 
   if (step.change == Change::BeginSnapshot) {
     undo.snapshot = begun(*seen.undo.sight.next, seen.now);
     undo.target = seen.undo.target;
-    undo.copy_of = seen.copy.is_undone ? seen.copy.marked_original : "";
     status.message = fmt::format(
         "Job {} first takes a snapshot, so that the restore can be undone.", undo.snapshot->job);
   } else if (step.change == Change::FailSnapshot) {
@@ -174,6 +173,10 @@ void add_way_back(api::RestoreStatus& status,
   const std::string_view when = when_to_undo(status, step, seen);
   if (when.empty() || restore.fresh() || !restore.replaces().empty()) {
     return;
+  }
+  // A restore marks a cluster before its snapshot, which then has no data of a copy.
+  if (status.undo && !seen.copy.marked_by_it && brings_own_data_back(restore, seen)) {
+    status.undo->copy_of = seen.copy.marked_original;
   }
   std::string way = api::why_it_is_final(status);
   if (!status.undo) {
