@@ -46,12 +46,23 @@ void StoreSurvey::note(Found found) {
   }
 }
 
+/// It may be a backup that was cut off or is under way, unless it is older than the cluster and its
+/// volumes. The times are of two clocks, so its own mark counts for more.
+bool StoreSurvey::is_unverified_stranger(const StoredObject& object) const {
+  const auto window = parse_object_key(scope_, object.key).value_or(KeyParts{}).taken_at;
+  return (!object.manifest || !is_verified(scope_, object)) && window > acknowledged_ &&
+         window < owner_.created && owner_.former_uids.empty() && object.mark != mark_of(owner_);
+}
+
+bool StoreSurvey::needs_mark(const StoredObject& object) const {
+  return found_.empty() && is_unverified_stranger(object);
+}
+
 bool StoreSurvey::see(const StoredObject& object) {
   ++seen_;
   const auto window = parse_object_key(scope_, object.key).value_or(KeyParts{}).taken_at;
   if (!object.manifest || !is_verified(scope_, object)) {
-    // It may be a backup that was cut off, unless it is older than the cluster and its volumes.
-    if (window > acknowledged_ && window < owner_.created && owner_.former_uids.empty()) {
+    if (is_unverified_stranger(object)) {
       note({{object.key, "", window, false}, false});
     }
     return seen_ < most_seen_;

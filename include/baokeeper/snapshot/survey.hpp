@@ -22,6 +22,8 @@ class StoreSurvey {
   /// Takes the next older snapshot. False: the rest cannot change the result.
   bool see(const StoredObject& object);
   std::optional<OtherData> result() const;
+  /// Whether see() has to be given StoredObject::mark, which costs a request.
+  bool needs_mark(const StoredObject& object) const;
 
  private:
   struct Found {
@@ -29,6 +31,7 @@ class StoreSurvey {
     bool first_comer = false;  // it had not found other data itself
   };
 
+  bool is_unverified_stranger(const StoredObject& object) const;
   bool is_other(const Manifest& manifest) const;
   void note(Found found);
 

@@ -102,9 +102,12 @@ bool has_moved(const BackupStatus& backup, const Object& target) {
 
 std::optional<WallTime> initialized_since(const Cluster& cluster) {
   const auto said = read_condition(cluster.status, condition::kInitialized);
-  return cluster.initialized() && said && said->status == ConditionStatus::True
-             ? time_if_readable(said->last_transition_time)
-             : std::nullopt;
+  if (!cluster.initialized() || !said || said->status != ConditionStatus::True) {
+    return std::nullopt;
+  }
+  // That time is of the operator's clock, which may be behind those that made the snapshots.
+  const auto restored = text_at(cluster.status, schema::kStatus.workload.restoreFrom.snapshotKey);
+  return std::max(time_if_readable(said->last_transition_time), window_in_key(restored));
 }
 
 std::optional<WallTime> other_data_acknowledged(const Cluster& cluster) {

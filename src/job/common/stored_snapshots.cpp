@@ -104,6 +104,12 @@ async::Task<Result<std::optional<snapshot::OtherData>>> find_other_data(
         co_return read.error();
       }
     }
+    if (survey.needs_mark(object)) {
+      auto marking = with_mark(store, std::move(object));
+      auto marked = co_await std::move(marking);
+      CO_RETURN_IF_ERROR(marked);
+      object = std::move(marked).value();
+    }
     if (!survey.see(object)) {
       break;
     }
@@ -124,6 +130,18 @@ async::Task<Result<snapshot::StoredObject>> with_manifest(objectstore::Store& st
     co_return object;
   }
   co_return text.error();
+}
+
+async::Task<Result<snapshot::StoredObject>> with_mark(objectstore::Store& store,
+                                                      snapshot::StoredObject object) {
+  auto found = co_await store.head(object.key);
+  if (found.ok()) {
+    object.mark = found->metadata[kOwnerName];
+  } else if (!is_withheld(found.error()) &&
+             objectstore::problem_of(found.error()) != objectstore::Problem::ObjectMissing) {
+    co_return found.error();
+  }
+  co_return object;
 }
 
 async::Task<Result<std::optional<snapshot::Manifest>>> newest_manifest(objectstore::Store& store,

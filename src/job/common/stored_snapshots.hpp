@@ -74,4 +74,11 @@ async::Task<Result<std::optional<snapshot::Manifest>>> newest_manifest(objectsto
                                                                        const SiteSnapshots& site,
                                                                        SnapshotFilter filter);
 
+/// The metadata in which a snapshot names the cluster whose it is: snapshot::mark_of().
+inline constexpr const char* kOwnerName = "owner";
+
+/// `object` with that mark, if the store tells it.
+async::Task<Result<snapshot::StoredObject>> with_mark(objectstore::Store& store,
+                                                      snapshot::StoredObject object);
+
 }  // namespace baokeeper::job

@@ -12,8 +12,6 @@ namespace baokeeper::job {
 
 /// The metadata in which an object names the process that stored it.
 inline constexpr const char* kRunName = "run";
-/// And the cluster whose it is: snapshot::mark_of().
-inline constexpr const char* kOwnerName = "owner";
 
 class Leftovers {
  public:

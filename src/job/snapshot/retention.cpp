@@ -86,13 +86,8 @@ async::Task<Result<snapshot::StoredObject>> Retention::read(ListedKey listed) {
   if (!listed.has_snapshot) {
     object.key = snapshot::manifest_key(listed.key);
   } else if (!object.manifest || object.manifest->key != object.key) {
-    auto found = co_await store_.head(listed.key);
-    if (found.ok()) {
-      object.mark = found->metadata[kOwnerName];
-    } else if (!is_withheld(found.error()) &&
-               objectstore::problem_of(found.error()) != objectstore::Problem::ObjectMissing) {
-      co_return found.error();
-    }
+    auto marking = with_mark(store_, std::move(object));
+    co_return co_await std::move(marking);
   }
   co_return object;
 }

@@ -70,6 +70,9 @@ TEST(StoreSurvey, ASecondEmptyClusterNamesTheRealDataAndNotTheFirstEmptyOnes) {
 TEST(StoreSurvey, ASnapshotWithoutAManifestCountsIfItIsOlderThanTheCluster) {
   EXPECT_EQ(found({bare(11), bare(3), bare(2)}), "3 until 3");
   EXPECT_EQ(found({bare(11)}), "none");
+  StoredObject under_way = bare(9);
+  under_way.mark = "me/mine";
+  EXPECT_EQ(found({under_way}), "none") << "the operator's clock is behind the API server's";
 }
 
 TEST(StoreSurvey, AnAcknowledgementCountsOnlyUpToItsTime) {
