@@ -27,7 +27,7 @@ reasons:
   QuorumLost:
     under: [Degraded=True, Upgrading=False, Stalled=True, Event]
     recovery: docs/recovery/votes-not-moved.md
-    means: A majority is down or cut off, or would be after an upgrade's next step or rollback.
+    means: A majority is down or cut off, or would be after an upgrade's next step or rollback. Or the servers wait, because [their standby has later writes](../operations/standby.md#the-primary-loses-its-data).
     do: >-
       Bring the named pods back. If their nodes or volumes are gone for good, see [when the worst
       happens](../recovery/worst-day.md). The cluster is Stalled if their volumes are empty, or if their nodes
@@ -54,8 +54,8 @@ reasons:
   ServerDataDiffers:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
     blocks_ready: true
-    means: Servers with [older volumes](../operations/return.md#velero) have elected each other, and this one had applied later writes. Its data differs for good.
-    do: While another server leads, [replace the volumes](../operations/volumes.md). The old ones stay.
+    means: Servers with [older volumes](../operations/return.md#velero) have elected each other, and this one had applied later writes. Its data differs for good, so it is stopped.
+    do: '[Replace its volume](../operations/volumes.md#one-server) with the command in the message.'
   ServerCannotLead:
     under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
     means: >-

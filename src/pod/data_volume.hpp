@@ -45,6 +45,7 @@ class DataVolume {
       : directory_(std::move(directory)), account_(std::move(account)), overwrites_(directory_) {}
 
   bool exists() const { return usage_of(directory_).has_value(); }
+  bool is_overwritten() const { return is_overwritten_; }
   /// To be called now and then. What could not be told is told again, ever more rarely.
   void look();
   /// The same between those calls, for what fills a volume within seconds. It repeats nothing.

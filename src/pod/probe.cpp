@@ -167,7 +167,8 @@ Result<Done> ask_once(const ProbeOptions& options, const Target& target) {
     case ProbeMode::Startup:
       return listens(target, time);
     case ProbeMode::Liveness:
-      return lives(target, options.timeout);
+      return ServerNotes(options.notes_directory).is_waiting() ? Result<Done>(Done{})
+                                                               : lives(target, options.timeout);
     case ProbeMode::Readiness:
       return is_ready(target, options, time);
   }

@@ -28,6 +28,8 @@ constexpr std::string_view kSealErrorNote = "seal-error";
 constexpr std::string_view kSealWarningNote = "seal-warning";
 constexpr std::string_view kKilledNote = "killed";
 constexpr std::string_view kAnyKilledNote = "any-killed";
+constexpr std::string_view kWaitingNote = "waiting";
+constexpr std::string_view kStartedNote = "started";
 constexpr std::string_view kReportedNote = "reported";
 
 /// A standby of 2.7 repeats a failed setup, and an error that is over by then is not reported.
@@ -97,6 +99,7 @@ void ServerNotes::begin() const {
                           kStaleNote,
                           kNotServingNote,
                           kSilentPeersNote,
+                          kWaitingNote,
                           kSealErrorNote,
                           kSealWarningNote}) {
     remove(name);
@@ -126,6 +129,16 @@ void ServerNotes::note(const SetupEvent& event) const {
     write(name, event.error);
   }
 }
+
+void ServerNotes::note_waiting(bool waits) const {
+  write_or_remove(kWaitingNote, waits ? "yes" : "");
+}
+
+bool ServerNotes::is_waiting() const { return read(kWaitingNote).has_value(); }
+
+void ServerNotes::note_started() const { write(kStartedNote, ""); }
+
+bool ServerNotes::has_started() const { return directory_.empty() || read(kStartedNote); }
 
 void ServerNotes::note_trial(std::string_view error) const { write(kTrialNote, error); }
 

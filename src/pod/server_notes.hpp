@@ -41,7 +41,12 @@ class ServerNotes {
   void note_not_serving(std::string_view cause, bool stays = false) const;
   void note_silent_peers(std::string_view names) const;
   void note_seal_error(std::string_view error) const;
-  /// These two outlast the container.
+  /// The server has not been started, and is not meant to be yet.
+  void note_waiting(bool waits) const;
+  /// Whether a server has been started in this pod. Without notes that is assumed.
+  bool has_started() const;
+  /// These three outlast the container.
+  void note_started() const;
   void note_leader_killed(std::string_view cause) const;
   void note_other_leader_killed() const;
   /// Whether the server has a stale cache, and the operator has just now allowed its restart.
@@ -61,6 +66,7 @@ class ServerNotes {
 
   // For the probe.
 
+  bool is_waiting() const;
   /// Although it does not serve, because no other server would do better.
   bool stays_in_services() const;
   /// It was seen as a standby after that snapshot.

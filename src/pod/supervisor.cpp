@@ -11,6 +11,7 @@
 #include "serving/server_files.hpp"
 #include "serving/watchdog.hpp"
 #include "start/server_start.hpp"
+#include "start/start_order.hpp"
 #include "start/trial_start.hpp"
 #include "start_permission.hpp"
 #include "watched_files.hpp"
@@ -36,6 +37,13 @@ namespace {
 constexpr std::chrono::milliseconds kAskingTime{500};
 
 constexpr int kUsage = 2;
+
+std::string variable_or_empty(const char* name) {
+  const char* value = std::getenv(name);
+  return value == nullptr ? "" : value;
+}
+
+std::string pod_name() { return variable_or_empty("HOSTNAME"); }
 
 Result<Done> set_umask() {
   const char* text = std::getenv("UMASK");
@@ -95,6 +103,7 @@ class Supervisor {
   void end_now();
   void finish();
   void restart_if_asked();
+  void stop_if_overwritten();
   bool reap();
   bool is_its_turn();
   void settle();
@@ -174,6 +183,9 @@ void Supervisor::finish() {
   if (told_to_end_ || ended_for_trial_) {
     watch_.notes().forget_trial();
   }
+  if (told_to_end_ && exit_code_ == 0) {
+    mark_clean_stop(options_.data_directory);
+  }
   if (starts_again() && watchdog_ > 0) {
     ::kill(watchdog_, SIGKILL);
     ::waitpid(watchdog_, nullptr, 0);  // the next one needs its port
@@ -186,6 +198,16 @@ void Supervisor::restart_if_asked() {
   if (!restarts_ && watch_.notes().is_asked_to_restart(options_.account, Countdown(kAskingTime))) {
     restarts_ = true;
     say("the server restarts, because it has old data in its cache");
+    hand_on(SIGTERM);
+  }
+}
+
+/// Clients would get its data as soon as it leads. The next container does not start it again.
+void Supervisor::stop_if_overwritten() {
+  if (!restarts_ && volume_.is_overwritten() &&
+      stops_when_overwritten(options_.data_directory, pod_name())) {
+    restarts_ = true;
+    say("the server is stopped, because its data differs from that of the other servers");
     hand_on(SIGTERM);
   }
 }
@@ -209,8 +231,7 @@ bool Supervisor::reap() {
 bool Supervisor::is_its_turn() {
   if (!looked_) {
     looked_ = true;
-    const char* name = std::getenv("HOSTNAME");
-    const unsigned before = ordinal_of(name == nullptr ? "" : name);
+    const unsigned before = ordinal_of(pod_name());
     if (before > 0 && may_die_of_reload(version_of(options_.command[0]))) {
       turn_.emplace(std::chrono::seconds{before * options_.turn_seconds});
       say("a watched file has changed; this version may end at SIGHUP, so the server waits for its "
@@ -271,6 +292,7 @@ int Supervisor::run() {
     watch_.work();
     if (glance.over()) {
       volume_.glance();
+      stop_if_overwritten();
       restart_if_asked();
       glance = Countdown(kBetweenGlances);
     }
@@ -309,15 +331,15 @@ int supervise(const SupervisorOptions& options) {
     say(masked.error().message);
     return kUsage;
   }
-  const char* name = std::getenv("HOSTNAME");
-  await_turn(options.members, options.data_directory, name == nullptr ? "" : name);
-  const char* space = std::getenv("BAO_K8S_NAMESPACE");
-  const auto renamed = rename_moved_voter(
-      options.data_directory, name == nullptr ? "" : name, space == nullptr ? "" : space);
+  const std::string name = pod_name();
+  const std::string space = variable_or_empty("BAO_K8S_NAMESPACE");
+  await_turn(options.members, options.data_directory, name);
+  const auto renamed = rename_moved_voter(options.data_directory, name, space);
   if (!renamed || *renamed) {
     say(renamed ? "the data comes from another namespace, so Raft gets this server's new address"
                 : renamed.error().message);
   }
+  await_start(options, name, space);
   sit_out_election(options);
   make_audit_files(audit_files_in_environment());
   const Signals signals;

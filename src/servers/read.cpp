@@ -243,6 +243,8 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   view.has_whole_log = kube::annotation_of(object, kRaftLogAnnotation) == kWholeLog;
   view.loses_volume = kube::annotation_of(object, kRaftLogAnnotation) == kLostLog;
   view.overwritten = kube::annotation_of(object, kRaftLogAnnotation) == kOverwrittenLog;
+  view.behind_standby =
+      !view.ready && kube::annotation_of(object, kRaftLogAnnotation) == kBehindStandby;
   for (const auto& entry : kube::array_at(object, {"spec", "containers"})) {
     const auto* container = entry.if_object();
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {

@@ -91,7 +91,7 @@ add_test(NAME live_edits_table COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_
 set_tests_properties(live_edits_table PROPERTIES LABELS live TIMEOUT 60)
 baokeeper_in_gate(baokeeper live_edits_table)
 
-foreach(path health/hung_leader health/next_start health/no_harm login/logins raft/forwarded_limits raft/large_write raft/older_primary snapshots/newest_copy
+foreach(path health/hung_leader health/next_start health/no_harm login/logins raft/forwarded_limits raft/large_write raft/older_primary raft/older_volumes snapshots/newest_copy
              snapshots/rehearsal_copies snapshots/undo reads/reads reads/released_cluster)
   get_filename_component(story ${path} NAME)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/${path}_test.py)

@@ -30,6 +30,8 @@ inline constexpr std::string_view kWholeLog = "whole";
 inline constexpr std::string_view kLostLog = "gone";  // it was deleted under the running server
 /// A leader has overwritten entries that the server had applied, so its data differs for good.
 inline constexpr std::string_view kOverwrittenLog = "overwritten";
+/// The server does not start, because the standby site has applied entries that the voters lack.
+inline constexpr std::string_view kBehindStandby = "behind-standby";
 
 /// Where the data volume is in a server's container.
 inline constexpr std::string_view kDataDirectory = "/bao/data";

@@ -107,6 +107,7 @@ struct PodView {
   bool has_whole_log = false;   // its Raft log is large, and a server that joins would replay it
   bool loses_volume = false;    // its PVC or its files were deleted: it has its data until it ends
   bool overwritten = false;     // its data differs from the leader's, whatever its index says
+  bool behind_standby = false;  // it does not start, because the standby has later writes
   std::string leader_killed{};  // the last time that it was, in any container: "TIME CAUSE"
   std::string silent_peers{};   // servers that run, and whose pods do not answer its datagrams
   bool in_services = false;     // Kubernetes has it as Ready, whatever it reports

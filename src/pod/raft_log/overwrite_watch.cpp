@@ -32,9 +32,12 @@ bool has_lost(std::string_view raft_db, const VolumeReport& applied) {
 
 }  // namespace
 
+bool was_overwritten(const std::string& data_directory) {
+  return ::access((data_directory + kOverwrittenMark).c_str(), F_OK) == 0;
+}
+
 OverwriteWatch::OverwriteWatch(std::string data_directory)
-    : directory_(std::move(data_directory)),
-      has_happened_(::access((directory_ + kOverwrittenMark).c_str(), F_OK) == 0) {
+    : directory_(std::move(data_directory)), has_happened_(was_overwritten(directory_)) {
   look();
 }
 

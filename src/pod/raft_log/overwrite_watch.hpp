@@ -12,6 +12,9 @@
 
 namespace baokeeper::pod {
 
+/// Whether a watch has seen that on this volume, in any pod.
+bool was_overwritten(const std::string& data_directory);
+
 class OverwriteWatch {
  public:
   /// Looks for the first time. REQUIRES: the server has not started yet

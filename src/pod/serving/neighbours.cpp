@@ -25,10 +25,6 @@ constexpr std::chrono::seconds kSilenceIsNews{30};
 constexpr std::chrono::seconds kAfterTheNews{10};
 constexpr std::chrono::seconds kClockSkew{5};
 
-std::string_view domain_of(std::string_view host) {
-  return host.substr(std::min(host.find('.'), host.size()));
-}
-
 Elapsed period_after(Elapsed silence) {
   return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
 }
@@ -91,8 +87,7 @@ void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
   }
   site_.votes = own->votes;
   for (const Member& member : members) {
-    // The servers of another site, and the old ones of a move, are not ours.
-    if (member.name != own->name && domain_of(member.host) == domain_of(own->host)) {
+    if (member.name != own->name && is_of_same_site(member, *own)) {
       contacts_.insert(before.extract(member.name));
       contacts_.try_emplace(member.name, Contact{member, now, now}).first->second.member = member;
     }

@@ -22,6 +22,8 @@ constexpr std::string_view kQuestion = "baokeeper 1: can you lead instead of me?
 constexpr std::string_view kKillNotice = "baokeeper 1: the leader is killed";
 /// The name of a pod follows, because its address may have passed to another one.
 constexpr std::string_view kGreeting = "baokeeper 1: do you serve, ";
+/// The name of the pod follows, and the term and index at which its log ends.
+constexpr std::string_view kWaitNotice = "baokeeper 1: I wait to start, ";
 constexpr int kMostAtOnce = 16;  // a flood must not keep the watchdog from its checks
 constexpr std::chrono::milliseconds kAnswerTime{900};
 constexpr std::chrono::milliseconds kBetweenAnswerReads{20};
@@ -124,6 +126,35 @@ PeerPort::News PeerPort::receive(std::string_view name, const PeerAnswer& own) c
     }
   }
   return news;
+}
+
+std::vector<WaitingVoter> PeerPort::receive_waiting() const {
+  std::vector<WaitingVoter> heard;
+  for (int count = 0; count < kMostAtOnce; ++count) {
+    std::array<char, 192> buffer{};
+    sockaddr_storage storage{};
+    auto* from = reinterpret_cast<sockaddr*>(&storage);
+    socklen_t length = sizeof storage;
+    if (::recvfrom(socket_.get(), buffer.data(), buffer.size() - 1, 0, from, &length) < 0) {
+      break;
+    }
+    const std::string_view text(buffer.data());
+    if (!text.starts_with(kWaitNotice)) {
+      continue;
+    }
+    WaitingVoter voter{.address = text_of_address(from, length)};
+    std::istringstream words{std::string(text.substr(kWaitNotice.size()))};
+    if (words >> voter.name >> voter.term >> voter.index) {
+      heard.push_back(std::move(voter));
+    }
+  }
+  return heard;
+}
+
+void announce_waiting(const WaitingVoter& own) {
+  send_to_peer(own.address,
+               fmt::format("{}{} {} {}", kWaitNotice, own.name, own.term, own.index),
+               AI_NUMERICHOST);
 }
 
 std::string address_of_peer(const std::string& host) { return connect_to_peer(host, 0).address; }

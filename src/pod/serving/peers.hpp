@@ -1,8 +1,9 @@
 // How the watchdogs of a cluster ask each other, in datagrams on UDP port 8201. OpenBao's API does
 // not tell whether a server's disk works, and Kubernetes may be away. The datagrams are not
-// authenticated: a forged one can keep a dead server in the Services, prevent a kill, or cost a
-// server that has a fault anyway its clients or its lead. One with a server's own address as its
-// sender can take an idle standby out of the Services. Lifetime: a member of the watchdog.
+// authenticated: a forged one can keep a dead server in the Services, prevent a kill, change the
+// order of a start, or cost a server that has a fault anyway its clients or its lead. One with a
+// server's own address as its sender can take an idle standby out of the Services. Lifetime: a
+// member of the watchdog.
 #pragma once
 
 #include "../descriptor.hpp"
@@ -24,6 +25,14 @@ struct PeerAnswer {
   std::uint64_t index = 0;  // that a leader has applied; 0 of any other server
 };
 
+/// A voter that has not started yet, with the end of its log (start/decide_start.hpp).
+struct WaitingVoter {
+  std::string name;
+  std::uint64_t term = 0;
+  std::uint64_t index = 0;
+  std::string address;  // of the other end
+};
+
 class PeerPort {
  public:
   struct News {
@@ -36,6 +45,8 @@ class PeerPort {
   int descriptor() const { return socket_.get(); }
   /// Answers every question that waits. It never blocks. `name`: of this pod.
   News receive(std::string_view name, const PeerAnswer& own) const;
+  /// Instead of that, before the server starts. It never blocks.
+  std::vector<WaitingVoter> receive_waiting() const;
 
  private:
   Descriptor socket_;
@@ -52,6 +63,9 @@ struct Greeting {
 /// Greets that pod, and gives the answer to the greetings before. It never blocks, and causes no
 /// check at the other end.
 Greeting greet(const Descriptor& socket, std::string_view name);
+
+/// It never blocks.
+void announce_waiting(const WaitingVoter& own);
 
 /// For a child process: asks those hosts, and gives a line for each that answers.
 std::string ask_peers(const std::vector<std::string>& hosts);

@@ -105,6 +105,13 @@ WatchedConfig read_watched_config(std::string_view config) {
   return found;
 }
 
+bool is_of_same_site(const Member& one, const Member& other) {
+  const auto domain_of = [](std::string_view host) {
+    return host.substr(std::min(host.find('.'), host.size()));
+  };
+  return domain_of(one.host) == domain_of(other.host);
+}
+
 std::vector<Member> read_members(std::string_view vault_db) {
   std::vector<Member> members;
   const auto configuration = find_in_bolt(vault_db, "config", "latest_config");

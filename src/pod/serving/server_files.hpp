@@ -39,6 +39,9 @@ struct Member {
   bool operator==(const Member&) const = default;
 };
 
+/// The servers of another site, and the old ones of a move, have another domain.
+bool is_of_same_site(const Member& one, const Member& other);
+
 /// From the last Raft configuration that was applied to vault.db. Empty where it cannot be read.
 std::vector<Member> read_members(std::string_view vault_db);
 

@@ -219,6 +219,33 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
       "no leader"};
 }
 
+/// A leader from such volumes would replace the standby's data, so the pods wait for a person.
+std::optional<api::Problem> behind_standby(const Observation& seen) {
+  const auto peer = api::other_site(seen.cluster);
+  if (std::ranges::none_of(seen.pods, [](const auto& one) { return one.second.behind_standby; })) {
+    return std::nullopt;
+  }
+  const auto& key = seen.cluster.key;
+  const std::string keep =
+      peer
+          ? fmt::format(
+                "To keep them, run kubectl baokeeper recover {} -n {} at that site, and then here: "
+                "kubectl baokeeper rejoin {} -n {}. ",
+                peer->name,
+                peer->namespace_,
+                key.name,
+                key.namespace_)
+          : "";
+  return api::Problem{
+      "QuorumLost",
+      fmt::format("The servers do not start, because the standby has later writes than their "
+                  "volumes, which seem to come from a backup. {}To give those writes up: {}",
+                  keep,
+                  recover_command(seen)),
+      true,
+      "no leader"};
+}
+
 bool majority_answers(const Observation& seen) {
   const auto takes_part = [&seen](const auto& entry) {
     return entry.first < wanted_pods(seen) && entry.second.answered && !entry.second.sealed;
@@ -296,7 +323,7 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
     found.push_back({kOldNames, old_names_message(seen), true, "no leader"});
     return;
   }
-  if (auto lost = lost_majority_of_volumes(seen)) {
+  if (auto lost = behind_standby(seen).or_else([&] { return lost_majority_of_volumes(seen); })) {
     found.push_back(std::move(*lost));
     return;
   }

@@ -1,25 +1,49 @@
-// The volumes of a busy cluster are not backed up at the same instant. After their restore, servers
-// with older ones may elect each other, and overwrite the log of one that had applied more.
+// The volumes of a busy cluster are not backed up at the same instant. If the newest one is
+// restored minutes after the others, those have elected a leader, which overwrites the log of a
+// server that had applied more. Its pod then stops that server.
+#include "../read_replicas/read_replica_facts.hpp"
 #include "../steps.hpp"
+
+#include "baokeeper/api/read_replicas.hpp"
+#include "baokeeper/api/volumes/by_hand.hpp"
+#include "baokeeper/api/volumes/replacement.hpp"
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 namespace baokeeper::workload {
+namespace {
+
+bool has_other_data(const std::pair<const int, PodView>& entry) {
+  return entry.second.overwritten && !entry.second.deleting;
+}
+
+/// `is_only_voter`: of those with other data. A replacement needs all the other voters.
+void report_other_data(Pass& pass, const PodView& pod, bool is_only_voter) {
+  const ClusterKey& key = pass.cluster.key;
+  pass.problem(
+      "ServerDataDiffers",
+      fmt::format("{} is stopped, because its data differs from that of the other servers, which "
+                  "went on from older volumes. Give it a new volume with their data: {}",
+                  pod.name,
+                  is_only_voter ? api::replace_command(key.namespace_, key.name, pod.name)
+                                : api::deletion_command(
+                                      key.namespace_, "pvc/data-" + pod.name, "pod/" + pod.name)),
+      true);
+}
+
+}  // namespace
 
 async::Task<Next> step_overwritten_data(Pass& pass) {
-  const Observation& seen = pass.observe();
-  for (const auto& [ordinal, pod] : seen.pods) {
-    if (pod.overwritten && !pod.deleting) {
-      pass.problem(
-          "ServerDataDiffers",
-          fmt::format("{} has other data than the other servers, which went on from older volumes. "
-                      "Clients get that data whenever it leads. While another server leads, copy "
-                      "that one's data to new volumes: kubectl baokeeper replace {} -n {}",
-                      pod.name,
-                      pass.cluster.key.name,
-                      pass.cluster.key.namespace_),
-          true);
-      break;
+  const auto& voters = pass.observe().pods;
+  if (const auto voter = std::ranges::find_if(voters, has_other_data); voter != voters.end()) {
+    report_other_data(pass, voter->second, std::ranges::count_if(voters, has_other_data) == 1);
+  } else if (api::read_replicas(pass.cluster) > 0) {
+    const ReadReplicas replicas = see_read_replicas(pass);
+    const auto replica = std::ranges::find_if(replicas.pods, has_other_data);
+    if (replica != replicas.pods.end()) {
+      report_other_data(pass, replica->second, false);
     }
   }
   co_return Next::Continue;

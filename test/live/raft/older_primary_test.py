@@ -15,12 +15,15 @@ from test.live.live_story import LiveStory, main
 
 
 class OlderPrimary(LiveStory):
-    def replace_server(self, while_stopped):
+    def replace_pod(self, while_stopped):
         pod = self.vault.pod(0)
         os.kill(node.server_process(pod), signal.SIGSTOP)
         while_stopped(CLAIMS / self.vault.claims()["data-vault-0"]["metadata"]["uid"])
         self.vault.kill_pod(pod)
         until("a new pod", lambda: (self.vault.pod(0) or pod)["metadata"]["uid"] != pod["metadata"]["uid"])
+
+    def replace_server(self, while_stopped):
+        self.replace_pod(while_stopped)
         self.vault.wait_running()
 
     def pause_server(self, while_stopped):
@@ -29,8 +32,8 @@ class OlderPrimary(LiveStory):
         while_stopped(CLAIMS / self.vault.claims()["data-vault-0"]["metadata"]["uid"])
         os.kill(server, signal.SIGCONT)
 
-    def lose_writes(self, count, stop):
-        """Gives the standby, which has that many writes more than the primary.
+    def lose_writes(self, count, stop, standby_answers=True):
+        """Gives the standby, which has that many writes more than the primary's volume.
 
         `stop` holds the server for the backup. If that is a restart, the lost writes have the term that the primary gets
         again, so Raft sees no conflict and the standby's files show nothing.
@@ -44,17 +47,51 @@ class OlderPrimary(LiveStory):
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"lost-{number}", "yes"))
         two_sites.wait_role(west, "Following")
 
-        self.replace_server(lambda volume: subprocess.run(["cp", "-a", "--remove-destination", f"{backup}/.", volume], check=True))
+        def restore(volume):
+            subprocess.run(["cp", "-a", "--remove-destination", f"{backup}/.", volume], check=True)
+
+        if standby_answers:
+            self.replace_pod(restore)
+        else:
+            standby = node.server_process(west.pod(0))
+            os.kill(standby, signal.SIGSTOP)
+            self.replace_server(restore)
+            os.kill(standby, signal.SIGCONT)
         return west
 
-    def test_a_standby_that_is_far_ahead(self):
-        self.says_so_until_it_rejoins(self.lose_writes(50, self.replace_server))
+    def run_plugin(self, cluster, *words):
+        done = plugin.run(words[0], cluster.name, *words[1:], "-n", cluster.namespace)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
-    def test_a_standby_that_the_primary_passes_in_its_election(self):
-        self.says_so_until_it_rejoins(self.lose_writes(1, self.replace_server))
+    def waits_for_a_person(self):
+        until("the primary asks", lambda: "the standby has later writes" in self.vault.condition("Stalled").get("message", ""), 120)
+        self.assertIsNone(self.vault.leader())
 
-    def test_a_standby_whose_primary_has_another_election_at_once(self):
-        west = self.lose_writes(5, self.pause_server)
+    def test_the_primary_waits_and_the_writes_of_the_standby_are_kept(self):
+        west = self.lose_writes(5, self.replace_server)
+        token = self.vault.token()
+        self.waits_for_a_person()
+        self.run_plugin(west, "recover", "--yes")
+        two_sites.wait_role(west, "Leading")
+        self.vault.wait_condition("Stalled", "SitesDiverged", "True", 120)
+        self.run_plugin(self.vault, "rejoin", "--yes")
+        two_sites.wait_role(self.vault, "Following")
+        west.sign_in(token)
+        self.assertEqual(west.read(west.leader_endpoint(), "lost-4"), "yes")
+
+    def test_the_primary_waits_and_a_person_gives_those_writes_up(self):
+        west = self.lose_writes(1, self.pause_server)
+        self.waits_for_a_person()
+        self.run_plugin(self.vault, "recover", "--yes")
+        until("a leader", self.vault.leader, 120)
+        west.wait_condition("Ready", "SitesDiverged", "False", 120)
+        self.assertIsNone(self.vault.read(self.vault.leader_endpoint(), "lost-0"))
+
+    def test_a_silent_standby_that_is_far_ahead(self):
+        self.says_so_until_it_rejoins(self.lose_writes(50, self.replace_server, standby_answers=False))
+
+    def test_a_silent_standby_whose_primary_has_another_election_at_once(self):
+        west = self.lose_writes(5, self.pause_server, standby_answers=False)
         for number in range(20):
             self.assertTrue(self.vault.write(self.vault.leader_endpoint(), f"early-{number}", "yes"))
         self.replace_server(lambda volume: None)

@@ -1,0 +1,49 @@
+// When a voter may start on volumes that may have come back from a backup. Raft trusts that no
+// volume loses what it has acknowledged. If some did, a server with an old one can be elected, and
+// it then replaces later writes, or leaves the servers that had them with other data. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+namespace baokeeper::pod {
+
+/// The end of a server's log. Raft elects by the same order.
+struct LogEnd {
+  std::uint64_t term = 0;
+  std::uint64_t index = 0;
+  auto operator<=>(const LogEnd&) const = default;
+};
+
+struct OtherVoter {
+  enum class State : std::uint8_t { Silent, Waits, Runs };
+  std::string name;
+  State state = State::Silent;
+  LogEnd end{};  // of one that waits
+};
+
+struct StartView {
+  std::string name;  // of this pod
+  LogEnd end;
+  /// The volume was in use when it was last seen, as one is that is backed up.
+  bool may_be_copy = false;
+  std::vector<OtherVoter> voters{};
+  bool has_leader = false;
+  /// The highest that a server of the standby site has applied; 0 where none answers.
+  std::uint64_t standby_index = 0;
+  bool awaits_standby = false;  // its servers may yet answer the first question
+  bool is_patient = true;       // voters that are silent may yet come
+};
+
+enum class StartVerdict : std::uint8_t {
+  Start,
+  Wait,
+  StandbyIsAhead,  // it waits, too, and for a person
+};
+
+/// Until a server leads, only a bare majority with the newest logs starts. The newest one then has
+/// to vote for whoever wins, so the leader has all of its entries.
+StartVerdict decide_start(const StartView& seen);
+
+}  // namespace baokeeper::pod

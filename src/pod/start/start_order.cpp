@@ -1,0 +1,285 @@
+#include "start_order.hpp"
+
+#include "../atomic_file.hpp"
+#include "../database_file.hpp"
+#include "../hold.hpp"
+#include "../own_pod.hpp"
+#include "../raft_log/overwrite_watch.hpp"
+#include "../server_notes.hpp"
+#include "../serving/check.hpp"
+#include "../serving/measurements.hpp"
+#include "../serving/peers.hpp"
+#include "decide_start.hpp"
+#include "server_start.hpp"
+
+#include "baokeeper/pod/raft_files.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <csignal>
+#include <fstream>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr const char* kCleanStopMark = "/stopped-cleanly";
+constexpr Elapsed kStartTick{20};
+constexpr Elapsed kBetweenStartQuestions{250};
+constexpr std::chrono::seconds kStandbyAnswerTime{3};
+/// Volumes are restored one after the other. It counts from the last voter that came.
+constexpr std::chrono::minutes kTimeForNextVoter{2};
+/// The same once a voter runs. If those that went first elect nobody, they may need this one.
+constexpr std::chrono::seconds kTimeForElection{30};
+constexpr std::chrono::seconds kBetweenReports{15};
+constexpr std::chrono::seconds kReportTimeout{5};
+
+/// While it lives the pod passes its liveness probe, and ends at a TERM.
+class Waiting {
+ public:
+  explicit Waiting(const SupervisorOptions& options)
+      : account_(options.account),
+        notes_(options.notes_directory),
+        // Process 1 gets no signal that it does not ask for.
+        on_term_(std::signal(SIGTERM, [](int) { ::_exit(0); })),
+        on_child_(std::signal(SIGCHLD, SIG_IGN)) {
+    notes_.note_waiting(true);
+  }
+  Waiting(const Waiting&) = delete;
+  Waiting& operator=(const Waiting&) = delete;
+  Waiting(Waiting&&) = delete;
+  Waiting& operator=(Waiting&&) = delete;
+  ~Waiting() {
+    notes_.note_waiting(false);
+    std::signal(SIGCHLD, on_child_);
+    std::signal(SIGTERM, on_term_);
+  }
+
+  /// Writes kRaftLogAnnotation, and tries again until that has worked. It never blocks.
+  void report(std::string_view word, Elapsed now) {
+    is_reported_ = is_reported_ || report_.collect(now) == kPassed;
+    if (is_reported_ || !knows_own_pod()) {
+      return;
+    }
+    report_.repeat(now, kBetweenReports, [this, word] {
+      const auto status = patch_own_pod(
+          fmt::format(
+              R"({{"metadata":{{"annotations":{{"{}":"{}"}}}}}})", kRaftLogAnnotation, word),
+          account_,
+          Countdown(kReportTimeout));
+      return std::string(status && *status == 200 ? kPassed : kFailed);
+    });
+  }
+
+ private:
+  std::string account_;
+  ServerNotes notes_;
+  sighandler_t on_term_;
+  sighandler_t on_child_;
+  Check report_;
+  bool is_reported_ = false;
+};
+
+/// Asks the other members of Raft where they stand, and tells the voters that this one waits.
+class StartSurvey {
+ public:
+  StartSurvey(StartView own, const std::vector<Member>& others, Target server)
+      : seen_(std::move(own)), server_(std::move(server)) {
+    port_.open();
+    for (const Member& member : others) {
+      asked_.push_back({member});
+    }
+  }
+
+  /// It never blocks.
+  const StartView& look(Elapsed now);
+
+ private:
+  struct Asked {
+    Member member;
+    OtherVoter voter{member.name};
+    bool has_answered = false;
+    std::string address{};
+    Check lookup{}, role{};
+  };
+
+  void listen(Elapsed now);
+  void ask(Asked& other, Elapsed now);
+
+  StartView seen_;
+  Target server_;
+  PeerPort port_;
+  std::vector<Asked> asked_;
+  Elapsed began_ = uptime();
+  Elapsed last_arrival_ = began_;
+  Elapsed told_at_{};
+  bool one_runs_ = false;
+};
+
+/// A voter that is heard gets an answer at once, so that neither starts before the other knows it.
+void StartSurvey::listen(Elapsed now) {
+  for (const WaitingVoter& heard : port_.receive_waiting()) {
+    const auto other =
+        std::ranges::find(asked_, heard.name, [](const Asked& one) { return one.member.name; });
+    if (other == asked_.end() || !other->member.votes) {
+      continue;
+    }
+    if (other->voter.state == OtherVoter::State::Silent) {
+      last_arrival_ = now;
+      told_at_ = {};
+    }
+    other->voter = {heard.name, OtherVoter::State::Waits, {heard.term, heard.index}};
+    other->address = heard.address;
+  }
+}
+
+void StartSurvey::ask(Asked& other, Elapsed now) {
+  if (const auto role = other.role.collect(now)) {
+    other.has_answered = true;
+    seen_.has_leader = seen_.has_leader || role->starts_with("leader");
+    if (other.member.votes && !role->empty()) {
+      last_arrival_ = other.voter.state == OtherVoter::State::Runs ? last_arrival_ : now;
+      other.voter.state = OtherVoter::State::Runs;
+      one_runs_ = true;
+    } else if (role->starts_with("standby")) {
+      // It stays when the standby is promoted, and these servers are gone.
+      seen_.standby_index =
+          std::max<std::uint64_t>(seen_.standby_index, std::stoull(role->substr(role->find(' '))));
+    }
+  }
+  other.role.repeat(now, kBetweenStartQuestions, [&] {
+    Target target = server_;
+    target.host = other.member.host;
+    return measure_role(target);
+  });
+  if (other.member.votes && other.voter.state == OtherVoter::State::Silent) {
+    other.address = other.lookup.collect(now).value_or(other.address);
+    other.lookup.repeat(
+        now, kBetweenStartQuestions, [&] { return address_of_peer(other.member.host); });
+  }
+}
+
+const StartView& StartSurvey::look(Elapsed now) {
+  listen(now);
+  const bool tells = now - told_at_ >= kBetweenStartQuestions;
+  told_at_ = tells ? now : told_at_;
+  seen_.voters.clear();
+  seen_.awaits_standby = false;
+  for (Asked& other : asked_) {
+    ask(other, now);
+    if (!other.member.votes) {
+      seen_.awaits_standby |= !other.has_answered && now - began_ < kStandbyAnswerTime;
+      continue;
+    }
+    seen_.voters.push_back(other.voter);
+    if (tells) {
+      announce_waiting({seen_.name, seen_.end.term, seen_.end.index, other.address});
+    }
+  }
+  seen_.is_patient = now - last_arrival_ < (one_runs_ ? kTimeForElection : kTimeForNextVoter);
+  return seen_;
+}
+
+std::optional<LogEnd> log_end_in(const std::string& directory) {
+  Database raft_db;
+  Database vault_db;
+  if (!raft_db.open(directory + "/raft/raft.db", nullptr) ||
+      !vault_db.open(directory + "/vault.db", nullptr)) {
+    return std::nullopt;
+  }
+  const auto position = read_raft_position(raft_db.bytes(), vault_db.bytes());
+  return position ? std::optional(LogEnd{position->term, position->index}) : std::nullopt;
+}
+
+/// The other voters, and the servers of the standby site. None for a server that cannot be elected
+/// with these members: it has no vote, was copied from another namespace, or gets new ones.
+std::vector<Member> members_to_ask(const std::string& directory,
+                                   const std::string& name,
+                                   const std::string& space) {
+  std::vector<Member> members = members_in(directory);
+  const auto own = std::ranges::find(members, name, &Member::name);
+  if (own == members.end() || !own->votes || !own->host.ends_with("." + space + ".svc") ||
+      (::access((directory + "/raft/peers.json").c_str(), F_OK) == 0)) {
+    return {};
+  }
+  std::erase_if(members, [self = *own](const Member& member) {
+    return member == self || (!member.votes && is_of_same_site(member, self));
+  });
+  return members;
+}
+
+void await_others(const SupervisorOptions& options,
+                  StartView own,
+                  const std::vector<Member>& others) {
+  const auto config = read_file(config_file_of(options.command));
+  Waiting waiting(options);
+  StartSurvey survey(std::move(own), others, read_watched_config(config ? *config : "").server);
+  const Countdown unremarkable(kStandbyAnswerTime * 2);
+  for (StartVerdict said = StartVerdict::Start;; Countdown(kStartTick).wait(-1, 0)) {
+    const Elapsed now = uptime();
+    const StartVerdict verdict = decide_start(survey.look(now));
+    if (verdict == StartVerdict::Start) {
+      return;
+    }
+    if (verdict == StartVerdict::StandbyIsAhead) {
+      waiting.report(kBehindStandby, now);
+    }
+    if (verdict != said && unremarkable.over()) {
+      said = verdict;
+      say(verdict == StartVerdict::Wait
+              ? "the server waits for the other voters, because one of them may have later writes"
+              : "the server does not start, because the standby has later writes. See the status "
+                "of the OpenBaoCluster");
+    }
+  }
+}
+
+[[noreturn]] void stay_stopped(const SupervisorOptions& options) {
+  Waiting waiting(options);
+  say("the server does not start, because its data differs from that of the other servers. See "
+      "the status of the OpenBaoCluster");
+  for (;; Countdown(std::chrono::seconds{1}).wait(-1, 0)) {
+    waiting.report(kOverwrittenLog, uptime());
+  }
+}
+
+}  // namespace
+
+void await_start(const SupervisorOptions& options,
+                 const std::string& name,
+                 const std::string& space) {
+  const std::string& directory = options.data_directory;
+  if (was_overwritten(directory) && stops_when_overwritten(directory, name)) {
+    stay_stopped(options);
+  }
+  const ServerNotes notes(options.notes_directory);
+  const bool was_clean = ::access((directory + kCleanStopMark).c_str(), F_OK) == 0;
+  const auto others =
+      notes.has_started() ? std::vector<Member>() : members_to_ask(directory, name, space);
+  const bool has_standby = !std::ranges::all_of(others, &Member::votes);
+  if (!others.empty() && (has_standby || !was_clean)) {
+    // The server says what is wrong with files that cannot be read.
+    if (const auto end = log_end_in(directory)) {
+      await_others(options, {name, *end, !was_clean}, others);
+    }
+  }
+  notes.note_started();
+  ::unlink((directory + kCleanStopMark).c_str());
+}
+
+bool stops_when_overwritten(const std::string& data_directory, const std::string& name) {
+  const std::vector<Member> members = members_in(data_directory);
+  const auto own = std::ranges::find(members, name, &Member::name);
+  return own != members.end() && std::ranges::any_of(members, [&own](const Member& member) {
+           return member.votes && is_of_same_site(member, *own);
+         });
+}
+
+void mark_clean_stop(const std::string& data_directory) {
+  // An empty volume has to stay empty.
+  if (!members_in(data_directory).empty()) {
+    std::ofstream(data_directory + kCleanStopMark).flush();
+  }
+}
+
+}  // namespace baokeeper::pod
