@@ -1,5 +1,5 @@
 # Baokeeper: one static binary. Modules are the directories of src/; cmake/layers.txt says who may include whom.
-cmake_minimum_required(VERSION 3.25...4.4)
+cmake_minimum_required(VERSION 4.4)
 project(baokeeper LANGUAGES CXX VERSION 0.1.0)
 
 include(cmake/toolchain.cmake)

@@ -11,8 +11,9 @@ ARG BASE=docker.io/library/debian:13
 FROM ${BASE} AS tools
 ENV LANG=C.UTF-8
 WORKDIR /src
-COPY dev/setup dev/
-RUN dev/setup
+COPY .python-version ./
+COPY dev/setup dev/tools dev/tools.txt dev/
+RUN dev/setup && dev/tools
 COPY dev/releasing/sysroot.py dev/releasing/packages.txt dev/releasing/
 RUN dev/releasing/sysroot.py
 

@@ -1,6 +1,6 @@
 module hsm
 
-go 1.25.0
+go 1.27.0
 
 require (
 	github.com/miekg/pkcs11 v1.1.2

@@ -61,7 +61,7 @@ def main(name, program, *arguments):
 
 def compare_signatures(signer):
     build("python")
-    command = [sys.executable, pathlib.Path(__file__).with_name("signatures_test.py"), signer]
+    command = ["/usr/bin/python3", pathlib.Path(__file__).with_name("signatures_test.py"), signer]
     return subprocess.run(command, env=packages_environment(), check=False).returncode
 
 

@@ -5,8 +5,7 @@ usage: schedule_test.py PROGRAM [SEED]
 PROGRAM is schedule_answers. Where croniter reads a line otherwise than the Go library whose rules
 ours are, it is asked about another line that means the same (see `for_croniter`). Where it still
 says something else, the rules themselves decide, day by day (`Judge`), and it must be one of the
-mistakes that this croniter is known to make. The test says how often each was. Skipped (77) where
-croniter is not installed (Debian package python3-croniter).
+mistakes that this croniter is known to make. The test says how often each was.
 """
 
 import collections
@@ -21,12 +20,8 @@ import subprocess
 import sys
 import zoneinfo
 
-try:
-    from croniter import croniter
-    from croniter.croniter import CroniterBadDateError
-except ImportError:
-    print("skipped: the Python module croniter is missing (python3-croniter)")
-    sys.exit(77)
+from croniter import croniter
+from croniter.croniter import CroniterBadDateError
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 SCHEDULES = 55_000  # each is asked for the time before and the time after

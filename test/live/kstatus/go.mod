@@ -1,6 +1,6 @@
 module kstatus
 
-go 1.25.0
+go 1.27.0
 
 require (
 	github.com/fluxcd/cli-utils v0.36.0-flux.13

@@ -1,6 +1,6 @@
 module pebble
 
-go 1.25.0
+go 1.27.0
 
 require (
 	github.com/go-jose/go-jose/v4 v4.1.8 // indirect

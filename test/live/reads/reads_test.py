@@ -5,7 +5,6 @@ The cluster has a read replica, which only its own Service may lead to.
 """
 
 import collections
-import importlib.util
 import itertools
 import sys
 import tempfile
@@ -122,4 +121,4 @@ class Reads(LiveStory):
 
 
 if __name__ == "__main__":
-    main(OLDER_VERSION, VERSION, NEWER_VERSION, lacks=lambda: "" if importlib.util.find_spec("hvac") else "hvac is missing: dev/setup --all")
+    main(OLDER_VERSION, VERSION, NEWER_VERSION)

@@ -168,12 +168,9 @@ Metrics filled() {
 }
 
 TEST(Exposition, IsReadByTheOfficialParser) {
-  if (std::system("/usr/bin/python3 -c 'import prometheus_client' 2>/dev/null") != 0) {
-    GTEST_SKIP() << "Python's prometheus_client is not installed";
-  }
   const std::string path = testing::TempDir() + "exposition-" + std::to_string(getpid());
   std::ofstream(path) << filled().text();
-  const std::string command = "/usr/bin/python3 test/unit/telemetry/parse_exposition.py " +
+  const std::string command = "dev/python test/unit/telemetry/parse_exposition.py " +
                               std::to_string(metric_catalog().size()) + " < " + path;
   EXPECT_EQ(std::system(command.c_str()), 0);
   unlink(path.c_str());

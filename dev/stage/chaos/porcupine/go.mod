@@ -1,5 +1,5 @@
 module porcupine-judge
 
-go 1.25.0
+go 1.27.0
 
 require github.com/anishathalye/porcupine v1.3.1
