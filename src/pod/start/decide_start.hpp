@@ -32,7 +32,7 @@ struct StartView {
   bool has_leader = false;
   /// The highest that a server of the standby site has applied; 0 where none answers.
   std::uint64_t standby_index = 0;
-  bool awaits_standby = false;  // its servers may yet answer the first question
+  bool awaits_standby = false;  // some of its servers may yet answer
   bool is_patient = true;       // voters that are silent may yet come
 };
 

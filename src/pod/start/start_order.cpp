@@ -26,7 +26,10 @@ namespace {
 constexpr const char* kCleanStopMark = "/stopped-cleanly";
 constexpr Elapsed kStartTick{20};
 constexpr Elapsed kBetweenStartQuestions{250};
-constexpr std::chrono::seconds kStandbyAnswerTime{3};
+/// The network policies for a new pod may take a moment. A clean restart spends less time on it.
+constexpr std::chrono::seconds kStandbyAnswerTime{10};
+constexpr std::chrono::seconds kStandbyAnswerTimeIfClean{3};
+constexpr std::chrono::seconds kUnremarkableWait{5};
 /// Volumes are restored one after the other. It counts from the last voter that came.
 constexpr std::chrono::minutes kTimeForNextVoter{2};
 /// The same once a voter runs. If those that went first elect nobody, they may need this one.
@@ -135,7 +138,7 @@ void StartSurvey::listen(Elapsed now) {
 
 void StartSurvey::ask(Asked& other, Elapsed now) {
   if (const auto role = other.role.collect(now)) {
-    other.has_answered = true;
+    other.has_answered = other.has_answered || !role->empty();
     seen_.has_leader = seen_.has_leader || role->starts_with("leader");
     if (other.member.votes && !role->empty()) {
       last_arrival_ = other.voter.state == OtherVoter::State::Runs ? last_arrival_ : now;
@@ -168,7 +171,8 @@ const StartView& StartSurvey::look(Elapsed now) {
   for (Asked& other : asked_) {
     ask(other, now);
     if (!other.member.votes) {
-      seen_.awaits_standby |= !other.has_answered && now - began_ < kStandbyAnswerTime;
+      const auto time = seen_.may_be_copy ? kStandbyAnswerTime : kStandbyAnswerTimeIfClean;
+      seen_.awaits_standby |= !other.has_answered && now - began_ < time;
       continue;
     }
     seen_.voters.push_back(other.voter);
@@ -214,7 +218,7 @@ void await_others(const SupervisorOptions& options,
   const auto config = read_file(config_file_of(options.command));
   Waiting waiting(options);
   StartSurvey survey(std::move(own), others, read_watched_config(config ? *config : "").server);
-  const Countdown unremarkable(kStandbyAnswerTime * 2);
+  const Countdown unremarkable(kUnremarkableWait);
   for (StartVerdict said = StartVerdict::Start;; Countdown(kStartTick).wait(-1, 0)) {
     const Elapsed now = uptime();
     const StartVerdict verdict = decide_start(survey.look(now));
@@ -227,7 +231,7 @@ void await_others(const SupervisorOptions& options,
     if (verdict != said && unremarkable.over()) {
       said = verdict;
       say(verdict == StartVerdict::Wait
-              ? "the server waits for the other voters, because one of them may have later writes"
+              ? "the server waits for the other servers, because one of them may have later writes"
               : "the server does not start, because the standby has later writes. See the status "
                 "of the OpenBaoCluster");
     }

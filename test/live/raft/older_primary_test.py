@@ -8,7 +8,7 @@ import tempfile
 
 from dev.sandbox.volumes import CLAIMS
 from dev.stage import node
-from dev.stage.clients import backing_up, plugin, restoring, two_sites
+from dev.stage.clients import backing_up, plugin, recovering, restoring, two_sites
 from dev.stage.clients.cluster import Cluster
 from dev.stage.waiting import stays, until
 from test.live.live_story import LiveStory, main
@@ -71,9 +71,8 @@ class OlderPrimary(LiveStory):
         west = self.lose_writes(5, self.replace_server)
         token = self.vault.token()
         self.waits_for_a_person()
-        self.run_plugin(west, "recover", "--yes")
-        two_sites.wait_role(west, "Leading")
-        self.vault.wait_condition("Stalled", "SitesDiverged", "True", 120)
+        self.run_plugin(west, "recover", "--nonce", recovering.survey(west)["nonce"])
+        two_sites.wait_role(self.vault, "SitesDiverged")
         self.run_plugin(self.vault, "rejoin", "--yes")
         two_sites.wait_role(self.vault, "Following")
         west.sign_in(token)
@@ -82,7 +81,7 @@ class OlderPrimary(LiveStory):
     def test_the_primary_waits_and_a_person_gives_those_writes_up(self):
         west = self.lose_writes(1, self.pause_server)
         self.waits_for_a_person()
-        self.run_plugin(self.vault, "recover", "--yes")
+        self.run_plugin(self.vault, "recover", "--nonce", recovering.survey(self.vault)["nonce"])
         until("a leader", self.vault.leader, 120)
         west.wait_condition("Ready", "SitesDiverged", "False", 120)
         self.assertIsNone(self.vault.read(self.vault.leader_endpoint(), "lost-0"))
