@@ -5,7 +5,7 @@ write_certificates() {
   local key=(-newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes)
   mkdir -p pki
   openssl genrsa -out pki/sa.key 2048
-  openssl req -x509 "${key[@]}" -days 30 -subj /CN=cluster-ca -keyout pki/ca.key -out pki/ca.crt
+  openssl req -x509 "${key[@]}" -days 30 -addext keyUsage=critical,keyCertSign -subj /CN=cluster-ca -keyout pki/ca.key -out pki/ca.crt
   openssl req "${key[@]}" -subj /CN=kube-apiserver -keyout pki/api.key -out pki/api.csr
   printf 'subjectAltName=%s' DNS:kubernetes,DNS:kubernetes.default,DNS:kubernetes.default.svc,\
 "DNS:kubernetes.default.svc.$CLUSTER_DOMAIN,DNS:localhost,IP:127.0.0.1,IP:$api_address,"\

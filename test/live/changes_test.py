@@ -64,8 +64,8 @@ class Changes(LiveStory):
         made = Path(self.enterContext(tempfile.TemporaryDirectory()))
         namespace = self.vault.namespace
         names = ["openbao-cluster-vault.local", f"*.vault.{namespace}.svc", f"*.{namespace}.svc"]
-        issue("root", 365)
-        issue("between", 10, "-CA", "root.crt", "-CAkey", "root.key")
+        issue("root", 365, "-addext", certificates.SIGNS)
+        issue("between", 10, "-CA", "root.crt", "-CAkey", "root.key", "-addext", certificates.SIGNS)
         named = "subjectAltName=" + ",".join(f"DNS:{name}" for name in names)
         issue("server", 90, "-CA", "between.crt", "-CAkey", "between.key", "-addext", named)
         pem = {file.name: file.read_bytes() for file in made.iterdir()}

@@ -7,6 +7,8 @@ from pathlib import Path
 
 from dev.stage.clients import api
 
+SIGNS = "keyUsage=critical,keyCertSign"  # Python refuses a CA without it
+
 
 def _openssl(directory, *arguments):
     command = ["openssl", *arguments]
@@ -27,7 +29,7 @@ def _issue(directory, name, issuer, extensions):
     subject = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
     subject += ["-keyout", f"{name}.key", "-subj", f"/CN={name}"]
     if issuer is None:
-        _openssl(directory, "req", "-x509", *subject, "-out", f"{name}.crt", "-days", "365")
+        _openssl(directory, "req", "-x509", *subject, "-out", f"{name}.crt", "-days", "365", "-addext", SIGNS)
         return
     (directory / "extensions").write_text(extensions)
     _openssl(directory, "req", "-new", *subject, "-out", f"{name}.csr")
@@ -43,7 +45,7 @@ def bring(namespace, cluster):
     with tempfile.TemporaryDirectory() as made:
         directory = Path(made)
         _issue(directory, "root", None, "")
-        _issue(directory, "between", "root", "basicConstraints=critical,CA:true")
+        _issue(directory, "between", "root", f"basicConstraints=critical,CA:true\n{SIGNS}")
         _issue(directory, "server", "between",
                "extendedKeyUsage=serverAuth\nsubjectAltName=" + ",".join(f"DNS:{n}" for n in names))
         read = lambda name: (directory / name).read_bytes()
