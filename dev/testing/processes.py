@@ -12,7 +12,7 @@ import threading
 import time
 from pathlib import Path
 
-from dev.testing import ctest
+from dev.testing import ctest, pidfd
 from dev.testing.jobs import Command, Job, Outcome, Status
 
 HEARTBEAT_SECONDS = 15
@@ -66,7 +66,7 @@ class Processes:
         began = time.monotonic()
         outcome = Outcome(job.name, job.tier, Status.FAILED, "its result could not be read")
         try:
-            descriptor = os.pidfd_open(process.pid)
+            descriptor = pidfd.open_process(process.pid)
             in_time = select.select([descriptor], [], [], command.timeout)[0]
             os.close(descriptor)
             if not in_time:
@@ -119,12 +119,12 @@ def _end(processes: list[int]) -> None:
         descriptors = []
         for process in [one for root in processes for one in _family(root)]:
             with contextlib.suppress(ProcessLookupError):
-                descriptors.append(os.pidfd_open(process))
+                descriptors.append(pidfd.open_process(process))
                 stack.callback(os.close, descriptors[-1])
         for number, seconds in ((signal.SIGINT, CLEANUP_SECONDS), (signal.SIGKILL, 1)):
             for descriptor in descriptors:
                 with contextlib.suppress(ProcessLookupError):
-                    signal.pidfd_send_signal(descriptor, number)
+                    pidfd.send_signal(descriptor, number)
             deadline = time.monotonic() + seconds
             for descriptor in descriptors:
                 select.select([descriptor], [], [], max(0.0, deadline - time.monotonic()))

@@ -10,10 +10,10 @@ own, and files with cloud sinks are started only there.
 import base64
 import json
 import os
-import pathlib
 import re
 import subprocess
 import sys
+import tempfile
 import time
 import unittest
 
@@ -197,12 +197,9 @@ class IssuerKey:
         return (signed + b"." + _base64url(self._signature(signed))).decode()
 
     def _signature(self, signed):
-        path = pathlib.Path(f"/proc/self/fd/{os.memfd_create('issuer')}")
-        path.write_bytes(self._private)
-        descriptor = int(path.name)
-        key = f"/dev/fd/{descriptor}"
-        der = openssl("dgst", "-sha256", "-sign", key, input=signed, pass_fds=[descriptor])
-        os.close(descriptor)
+        with tempfile.NamedTemporaryFile(buffering=0) as key:
+            key.write(self._private)
+            der = openssl("dgst", "-sha256", "-sign", key.name, input=signed)
         raw, at = b"", 2  # SEQUENCE { INTEGER r, INTEGER s }
         for _ in range(2):
             length = der[at + 1]
