@@ -27,7 +27,7 @@ reasons:
   QuorumLost:
     under: [Degraded=True, Upgrading=False, Stalled=True, Event]
     recovery: docs/recovery/votes-not-moved.md
-    means: A majority is down or cut off, or would be after an upgrade's next step or rollback. Or the servers wait, because [their standby has later writes](../operations/standby.md#the-primary-loses-its-data).
+    means: A majority is down or cut off, or would be after an upgrade's next step or rollback. Or the servers wait, because [their standby may have later writes](../operations/standby.md#the-primary-loses-its-data).
     do: >-
       Bring the named pods back. If their nodes or volumes are gone for good, see [when the worst
       happens](../recovery/worst-day.md). The cluster is Stalled if their volumes are empty, or if their nodes

@@ -13,6 +13,7 @@
 #include "start/server_start.hpp"
 #include "start/start_order.hpp"
 #include "start/trial_start.hpp"
+#include "start/volume_past.hpp"
 #include "start_permission.hpp"
 #include "watched_files.hpp"
 
@@ -120,6 +121,7 @@ class Supervisor {
   pid_t watchdog_ = 0;
   int exit_code_ = kNotRunnable;
   bool restarts_ = false;
+  bool is_marked_ = false;  // the volume as in use, which a new one is only once it has data
   bool told_to_end_ = false;
   bool ended_for_trial_ = false;
   bool looked_ = false;  // at the version, since a change was seen
@@ -292,6 +294,7 @@ int Supervisor::run() {
     watch_.work();
     if (glance.over()) {
       volume_.glance();
+      is_marked_ = is_marked_ || mark_in_use(options_.data_directory, options_.account);
       stop_if_overwritten();
       restart_if_asked();
       glance = Countdown(kBetweenGlances);

@@ -26,7 +26,7 @@ StartVerdict decide_behind_standby(const StartView& seen) {
     return seen.is_patient ? StartVerdict::Wait : StartVerdict::Start;
   }
   return voters_in(seen, State::Waits) + 1 >= majority_of_voters(seen)
-             ? StartVerdict::StandbyIsAhead
+             ? StartVerdict::StandbyMayBeAhead
              : StartVerdict::Wait;
 }
 
@@ -44,7 +44,12 @@ StartVerdict decide_start(const StartView& seen) {
   if (running == 0 && seen.end.index < seen.standby_index) {
     return decide_behind_standby(seen);
   }
-  if (!seen.may_be_copy || !seen.is_patient) {
+  // A leader would send its log as soon as the standby is back, before anybody could compare them.
+  if (running == 0 && seen.past == VolumePast::Restored && seen.has_standby &&
+      seen.standby_index == 0) {
+    return StartVerdict::StandbyMayBeAhead;
+  }
+  if (seen.past == VolumePast::StoppedCleanly || !seen.is_patient) {
     return StartVerdict::Start;
   }
   if (running == 0 && voters_in(seen, State::Silent) > 0) {

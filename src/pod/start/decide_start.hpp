@@ -23,15 +23,21 @@ struct OtherVoter {
   LogEnd end{};  // of one that waits
 };
 
+enum class VolumePast : std::uint8_t {
+  StoppedCleanly,
+  InUse,  // when it was last seen: its server was killed, or this is a backup after all
+  Restored,
+};
+
 struct StartView {
   std::string name;  // of this pod
   LogEnd end;
-  /// The volume was in use when it was last seen, as one is that is backed up.
-  bool may_be_copy = false;
+  VolumePast past = VolumePast::InUse;
   std::vector<OtherVoter> voters{};
   bool has_leader = false;
   /// The highest that a server of the standby site has applied; 0 where none answers.
   std::uint64_t standby_index = 0;
+  bool has_standby = false;
   bool awaits_standby = false;  // some of its servers may yet answer
   bool is_patient = true;       // voters that are silent may yet come
 };
@@ -39,7 +45,7 @@ struct StartView {
 enum class StartVerdict : std::uint8_t {
   Start,
   Wait,
-  StandbyIsAhead,  // it waits, too, and for a person
+  StandbyMayBeAhead,  // it waits, too, and maybe for a person
 };
 
 /// Until a server leads, only a bare majority with the newest logs starts. The newest one then has

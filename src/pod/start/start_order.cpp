@@ -11,6 +11,7 @@
 #include "../serving/peers.hpp"
 #include "decide_start.hpp"
 #include "server_start.hpp"
+#include "volume_past.hpp"
 
 #include "baokeeper/pod/raft_files.hpp"
 
@@ -18,24 +19,27 @@
 
 #include <algorithm>
 #include <csignal>
-#include <fstream>
+#include <utility>
 
 namespace baokeeper::pod {
 namespace {
 
-constexpr const char* kCleanStopMark = "/stopped-cleanly";
 constexpr Elapsed kStartTick{20};
 constexpr Elapsed kBetweenStartQuestions{250};
-/// The network policies for a new pod may take a moment. A clean restart spends less time on it.
-constexpr std::chrono::seconds kStandbyAnswerTime{10};
-constexpr std::chrono::seconds kStandbyAnswerTimeIfClean{3};
 constexpr std::chrono::seconds kUnremarkableWait{5};
-/// Volumes are restored one after the other. It counts from the last voter that came.
-constexpr std::chrono::minutes kTimeForNextVoter{2};
-/// The same once a voter runs. If those that went first elect nobody, they may need this one.
-constexpr std::chrono::seconds kTimeForElection{30};
 constexpr std::chrono::seconds kBetweenReports{15};
 constexpr std::chrono::seconds kReportTimeout{5};
+
+/// The network policies for a new pod may take a moment. A clean restart spends less time on it.
+std::chrono::seconds time_for_standby(VolumePast past) {
+  return std::chrono::seconds{past == VolumePast::StoppedCleanly ? 3 : 10};
+}
+
+/// It counts from the last voter that came. Volumes are restored one after the other; but after a
+/// crash clients wait, and those that went first may need this voter to elect anybody.
+std::chrono::seconds time_for_voters(VolumePast past, bool one_runs) {
+  return std::chrono::seconds{past != VolumePast::Restored ? 10 : one_runs ? 30 : 120};
+}
 
 /// While it lives the pod passes its liveness probe, and ends at a TERM.
 class Waiting {
@@ -171,8 +175,7 @@ const StartView& StartSurvey::look(Elapsed now) {
   for (Asked& other : asked_) {
     ask(other, now);
     if (!other.member.votes) {
-      const auto time = seen_.may_be_copy ? kStandbyAnswerTime : kStandbyAnswerTimeIfClean;
-      seen_.awaits_standby |= !other.has_answered && now - began_ < time;
+      seen_.awaits_standby |= !other.has_answered && now - began_ < time_for_standby(seen_.past);
       continue;
     }
     seen_.voters.push_back(other.voter);
@@ -180,7 +183,7 @@ const StartView& StartSurvey::look(Elapsed now) {
       announce_waiting({seen_.name, seen_.end.term, seen_.end.index, other.address});
     }
   }
-  seen_.is_patient = now - last_arrival_ < (one_runs_ ? kTimeForElection : kTimeForNextVoter);
+  seen_.is_patient = now - last_arrival_ < time_for_voters(seen_.past, one_runs_);
   return seen_;
 }
 
@@ -216,6 +219,7 @@ void await_others(const SupervisorOptions& options,
                   StartView own,
                   const std::vector<Member>& others) {
   const auto config = read_file(config_file_of(options.command));
+  bool is_restored = own.past == VolumePast::Restored;
   Waiting waiting(options);
   StartSurvey survey(std::move(own), others, read_watched_config(config ? *config : "").server);
   const Countdown unremarkable(kUnremarkableWait);
@@ -225,14 +229,18 @@ void await_others(const SupervisorOptions& options,
     if (verdict == StartVerdict::Start) {
       return;
     }
-    if (verdict == StartVerdict::StandbyIsAhead) {
+    if (verdict == StartVerdict::StandbyMayBeAhead) {
       waiting.report(kBehindStandby, now);
+      if (!std::exchange(is_restored, true)) {
+        mark_as_restored(options.data_directory);  // the standby may be away at the next start
+      }
     }
     if (verdict != said && unremarkable.over()) {
       said = verdict;
       say(verdict == StartVerdict::Wait
               ? "the server waits for the other servers, because one of them may have later writes"
-              : "the server does not start, because the standby has later writes. See the status "
+              : "the server does not start, because the standby may have later writes. See the "
+                "status "
                 "of the OpenBaoCluster");
     }
   }
@@ -257,18 +265,19 @@ void await_start(const SupervisorOptions& options,
     stay_stopped(options);
   }
   const ServerNotes notes(options.notes_directory);
-  const bool was_clean = ::access((directory + kCleanStopMark).c_str(), F_OK) == 0;
-  const auto others =
-      notes.has_started() ? std::vector<Member>() : members_to_ask(directory, name, space);
+  const VolumePast past = past_of_volume(directory, options.account);
+  const bool asks = !notes.has_started() || past == VolumePast::Restored;
+  const auto others = asks ? members_to_ask(directory, name, space) : std::vector<Member>();
   const bool has_standby = !std::ranges::all_of(others, &Member::votes);
-  if (!others.empty() && (has_standby || !was_clean)) {
+  if (!others.empty() && (has_standby || past != VolumePast::StoppedCleanly)) {
     // The server says what is wrong with files that cannot be read.
     if (const auto end = log_end_in(directory)) {
-      await_others(options, {name, *end, !was_clean}, others);
+      await_others(
+          options, {.name = name, .end = *end, .past = past, .has_standby = has_standby}, others);
     }
   }
   notes.note_started();
-  ::unlink((directory + kCleanStopMark).c_str());
+  mark_in_use(directory, options.account);
 }
 
 bool stops_when_overwritten(const std::string& data_directory, const std::string& name) {
@@ -277,13 +286,6 @@ bool stops_when_overwritten(const std::string& data_directory, const std::string
   return own != members.end() && std::ranges::any_of(members, [&own](const Member& member) {
            return member.votes && is_of_same_site(member, *own);
          });
-}
-
-void mark_clean_stop(const std::string& data_directory) {
-  // An empty volume has to stay empty.
-  if (!members_in(data_directory).empty()) {
-    std::ofstream(data_directory + kCleanStopMark).flush();
-  }
 }
 
 }  // namespace baokeeper::pod

@@ -226,22 +226,22 @@ std::optional<api::Problem> behind_standby(const Observation& seen) {
     return std::nullopt;
   }
   const auto& key = seen.cluster.key;
-  const std::string keep =
-      peer
-          ? fmt::format(
-                "To keep them, run kubectl baokeeper recover {} -n {} at that site, and then here: "
-                "kubectl baokeeper rejoin {} -n {}. ",
-                peer->name,
-                peer->namespace_,
-                key.name,
-                key.namespace_)
-          : "";
+  const std::string keep = peer ? fmt::format(
+                                      "To keep its data, run kubectl baokeeper recover {} -n {} at "
+                                      "that site, and then here: "
+                                      "kubectl baokeeper rejoin {} -n {}. ",
+                                      peer->name,
+                                      peer->namespace_,
+                                      key.name,
+                                      key.namespace_)
+                                : "";
   return api::Problem{
       "QuorumLost",
-      fmt::format("The servers do not start, because the standby has later writes than their "
-                  "volumes, which seem to come from a backup. {}To give those writes up: {}",
-                  keep,
-                  recover_command(seen)),
+      fmt::format(
+          "The servers do not start, because their volumes come from a backup, and the standby "
+          "has later writes or does not answer. {}To go on without the standby and such writes: {}",
+          keep,
+          recover_command(seen)),
       true,
       "no leader"};
 }

@@ -24,8 +24,9 @@ void report_other_data(Pass& pass, const PodView& pod, bool is_only_voter) {
   const ClusterKey& key = pass.cluster.key;
   pass.problem(
       "ServerDataDiffers",
-      fmt::format("{} is stopped, because its data differs from that of the other servers, which "
-                  "went on from older volumes. Give it a new volume with their data: {}",
+      fmt::format("{} is stopped, because it has later writes than the other servers, which "
+                  "went on from older volumes. Those writes cannot be merged. To give them up, and "
+                  "the server a new volume: {}",
                   pod.name,
                   is_only_voter ? api::replace_command(key.namespace_, key.name, pod.name)
                                 : api::deletion_command(

@@ -49,6 +49,8 @@ class OlderPrimary(LiveStory):
 
         def restore(volume):
             subprocess.run(["cp", "-a", "--remove-destination", f"{backup}/.", volume], check=True)
+            if not standby_answers:
+                (volume / "last-use").unlink()  # then it looks like a crash, as a snapshot of the disk does
 
         if standby_answers:
             self.replace_pod(restore)
@@ -64,7 +66,7 @@ class OlderPrimary(LiveStory):
         self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def waits_for_a_person(self):
-        until("the primary asks", lambda: "the standby has later writes" in self.vault.condition("Stalled").get("message", ""), 120)
+        until("the primary asks", lambda: "the standby has later writes or does not answer" in self.vault.condition("Stalled").get("message", ""), 120)
         self.assertIsNone(self.vault.leader())
 
     def test_the_primary_waits_and_the_writes_of_the_standby_are_kept(self):
@@ -85,6 +87,15 @@ class OlderPrimary(LiveStory):
         until("a leader", self.vault.leader, 120)
         west.wait_condition("Ready", "SitesDiverged", "False", 120)
         self.assertIsNone(self.vault.read(self.vault.leader_endpoint(), "lost-0"))
+
+    def test_the_primary_goes_on_waiting_in_a_new_pod_while_the_standby_is_silent(self):
+        west = self.lose_writes(5, self.pause_server)
+        self.waits_for_a_person()
+        standby = node.server_process(west.pod(0))
+        os.kill(standby, signal.SIGSTOP)
+        self.addCleanup(os.kill, standby, signal.SIGCONT)
+        self.vault.kill_pod(self.vault.pod(0))
+        stays("nobody leads", lambda: self.vault.leader() is None, 35)
 
     def test_a_silent_standby_that_is_far_ahead(self):
         self.says_so_until_it_rejoins(self.lose_writes(50, self.replace_server, standby_answers=False))

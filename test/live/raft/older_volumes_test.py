@@ -68,7 +68,7 @@ class OlderVolumes(LiveStory):
     def test_a_server_that_comes_too_late_is_stopped_and_replaced(self):
         self.restore_older_volumes()
         for ordinal in (1, 2):
-            (self.volume(ordinal) / "stopped-cleanly").touch()  # spares the test their two minutes of waiting
+            (self.volume(ordinal) / "last-use").write_text("- - stopped")  # spares the test their two minutes of waiting
             self.replace_pod(ordinal)
         until("a leader", self.vault.leader, 60)
         self.replace_pod(0)

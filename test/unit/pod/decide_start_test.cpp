@@ -10,7 +10,7 @@ using State = OtherVoter::State;
 
 /// Voter `own` of those whose logs end at these indexes; 0 is a voter that is silent.
 StartView view_of(std::size_t own, const std::vector<std::uint64_t>& ends) {
-  StartView seen{"c-" + std::to_string(own), {1, ends.at(own)}, true};
+  StartView seen{"c-" + std::to_string(own), {1, ends.at(own)}, VolumePast::InUse};
   for (std::size_t at = 0; at < ends.size(); ++at) {
     if (at != own) {
       seen.voters.push_back(
@@ -62,7 +62,7 @@ TEST(DecideStart, DoesNotWaitForEverOrAfterACleanStop) {
   seen.is_patient = false;
   EXPECT_EQ(decide_start(seen), StartVerdict::Start);
   seen.is_patient = true;
-  seen.may_be_copy = false;
+  seen.past = VolumePast::StoppedCleanly;
   EXPECT_EQ(decide_start(seen), StartVerdict::Start);
   seen.awaits_standby = true;
   EXPECT_EQ(decide_start(seen), StartVerdict::Wait);
@@ -77,8 +77,19 @@ TEST(DecideStart, StartsNobodyBehindTheStandby) {
   StartView seen = view_of(0, {100, 100, 0});
   seen.standby_index = 110;
   seen.is_patient = false;
-  EXPECT_EQ(decide_start(seen), StartVerdict::StandbyIsAhead);
+  EXPECT_EQ(decide_start(seen), StartVerdict::StandbyMayBeAhead);
   seen.voters[1].state = State::Runs;
+  EXPECT_EQ(decide_start(seen), StartVerdict::Start);
+}
+
+TEST(DecideStart, WaitsForASilentStandbyOnlyOnARestoredVolume) {
+  StartView seen = view_of(0, {100});
+  seen.has_standby = true;
+  EXPECT_EQ(decide_start(seen), StartVerdict::Start);
+  seen.past = VolumePast::Restored;
+  seen.is_patient = false;
+  EXPECT_EQ(decide_start(seen), StartVerdict::StandbyMayBeAhead);
+  seen.standby_index = 90;
   EXPECT_EQ(decide_start(seen), StartVerdict::Start);
 }
 
