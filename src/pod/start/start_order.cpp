@@ -206,7 +206,7 @@ std::vector<Member> members_to_ask(const std::string& directory,
   std::vector<Member> members = members_in(directory);
   const auto own = std::ranges::find(members, name, &Member::name);
   if (own == members.end() || !own->votes || !own->host.ends_with("." + space + ".svc") ||
-      (::access((directory + "/raft/peers.json").c_str(), F_OK) == 0)) {
+      ::access((directory + "/raft/peers.json").c_str(), F_OK) == 0) {
     return {};
   }
   std::erase_if(members, [self = *own](const Member& member) {
@@ -240,8 +240,7 @@ void await_others(const SupervisorOptions& options,
       say(verdict == StartVerdict::Wait
               ? "the server waits for the other servers, because one of them may have later writes"
               : "the server does not start, because the standby may have later writes. See the "
-                "status "
-                "of the OpenBaoCluster");
+                "status of the OpenBaoCluster");
     }
   }
 }

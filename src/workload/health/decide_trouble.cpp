@@ -226,15 +226,16 @@ std::optional<api::Problem> behind_standby(const Observation& seen) {
     return std::nullopt;
   }
   const auto& key = seen.cluster.key;
-  const std::string keep = peer ? fmt::format(
-                                      "To keep its data, run kubectl baokeeper recover {} -n {} at "
-                                      "that site, and then here: "
-                                      "kubectl baokeeper rejoin {} -n {}. ",
-                                      peer->name,
-                                      peer->namespace_,
-                                      key.name,
-                                      key.namespace_)
-                                : "";
+  std::string keep;
+  if (peer) {
+    keep = fmt::format(
+        "To keep its data, run kubectl baokeeper recover {} -n {} at that site, and then here: "
+        "kubectl baokeeper rejoin {} -n {}. ",
+        peer->name,
+        peer->namespace_,
+        key.name,
+        key.namespace_);
+  }
   return api::Problem{
       "QuorumLost",
       fmt::format(
