@@ -186,7 +186,7 @@ Step decide_led(Record record, const Observation& seen) {
   // A primary that came back from a snapshot or a survivor has the same cluster ID and may have a
   // higher index, so nothing proves that it has every write that the servers here have.
   if (has_other_data(seen) || has_outsider(seen) || status.was_ahead ||
-      !status.cannot_forward_to.empty()) {
+      !status.cannot_forward_to.empty() || waits_on_restored_volumes(seen)) {
     return decide_diverged(std::move(record), seen);
   }
   if (!seen.raft) {

@@ -47,6 +47,11 @@ bool has_other_data(const Observation& seen) {
   });
 }
 
+bool waits_on_restored_volumes(const Observation& seen) {
+  return std::ranges::any_of(seen.ours.pods,
+                             [](const auto& entry) { return entry.second.behind_standby; });
+}
+
 bool all_ours_listed(const Observation& seen, bool as_voters) {
   return std::ranges::all_of(seen.our_ids(), [&](const std::string& id) {
     const auto* entry = servers::find_peer(seen.raft, id);
@@ -64,6 +69,16 @@ bool member_answers(const StandbyStatus& status, const Observation& seen) {
 Step decide_diverged(Record record, const Observation& seen) {
   if (seen.rejoin_request == standby_of(record).nonce) {
     return rejoin(std::move(record), seen);
+  }
+  if (waits_on_restored_volumes(seen)) {
+    return wait(std::move(record),
+                "SitesDiverged",
+                fmt::format("{} leads, so the servers here do not start on their volumes, which "
+                            "come from a backup of this site as the primary. To make this site the "
+                            "standby: kubectl baokeeper rejoin {} -n {}",
+                            seen.peer_leader,
+                            seen.cluster,
+                            seen.namespace_));
   }
   if (standby_of(record).was_ahead) {
     return wait(std::move(record), "SitesDiverged", why_ahead_diverges(seen));

@@ -7,6 +7,8 @@ namespace baokeeper::operations::standby {
 
 /// Only while a server of the peer leads.
 bool has_other_data(const Observation& seen);
+/// The pods keep our servers from starting, because they would lead with older data.
+bool waits_on_restored_volumes(const Observation& seen);
 bool all_ours_listed(const Observation& seen, bool as_voters);
 /// A server of the peer that is in our Raft cluster answers.
 bool member_answers(const api::StandbyStatus& status, const Observation& seen);

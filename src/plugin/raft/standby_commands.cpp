@@ -109,7 +109,14 @@ int run_switch_over(World& world, const Request& request) {
 
 int run_rejoin(World& world, const Request& request) {
   const std::string& name = request.names.front();
-  const auto role = read_role(world, request, false);
+  auto role = read_role(world, request, false);
+  // The other site may have been promoted a moment ago, and the operator looks every ten seconds.
+  const Time patience_ends = world.now() + std::chrono::seconds{25};
+  while (role && role->phase == StandbyPhase::Leading && !role->has_diverged() &&
+         world.now() < patience_ends) {
+    world.wait(std::chrono::seconds{1});
+    role = read_role(world, request, false);
+  }
   if (!role) {
     return kNotDone;
   }

@@ -41,13 +41,12 @@ StartVerdict decide_start(const StartView& seen) {
   if (running == 0 && seen.awaits_standby) {
     return StartVerdict::Wait;
   }
+  // A leader would send its log as soon as the standby is back, before anybody could compare them.
+  if (running == 0 && seen.past == VolumePast::Restored && seen.is_standby_silent) {
+    return StartVerdict::StandbyMayBeAhead;
+  }
   if (running == 0 && seen.end.index < seen.standby_index) {
     return decide_behind_standby(seen);
-  }
-  // A leader would send its log as soon as the standby is back, before anybody could compare them.
-  if (running == 0 && seen.past == VolumePast::Restored && seen.has_standby &&
-      seen.standby_index == 0) {
-    return StartVerdict::StandbyMayBeAhead;
   }
   if (seen.past == VolumePast::StoppedCleanly || !seen.is_patient) {
     return StartVerdict::Start;

@@ -34,12 +34,13 @@ struct StartView {
   LogEnd end;
   VolumePast past = VolumePast::InUse;
   std::vector<OtherVoter> voters{};
-  bool has_leader = false;
-  /// The highest that a server of the standby site has applied; 0 where none answers.
+  bool has_leader = false;  // among those voters
+  /// The highest that a server of the standby site has applied. After a switch-over that this
+  /// volume knows nothing of, that site leads.
   std::uint64_t standby_index = 0;
-  bool has_standby = false;
-  bool awaits_standby = false;  // some of its servers may yet answer
-  bool is_patient = true;       // voters that are silent may yet come
+  bool is_standby_silent = false;  // one of its servers, which may be the one with later writes
+  bool awaits_standby = false;     // that one may yet answer
+  bool is_patient = true;          // voters that are silent may yet come
 };
 
 enum class StartVerdict : std::uint8_t {

@@ -105,7 +105,7 @@ class StartSurvey {
   struct Asked {
     Member member;
     OtherVoter voter{member.name};
-    bool has_answered = false;
+    bool has_told_index = false;
     std::string address{};
     Check lookup{}, role{};
   };
@@ -141,18 +141,17 @@ void StartSurvey::listen(Elapsed now) {
 }
 
 void StartSurvey::ask(Asked& other, Elapsed now) {
-  if (const auto role = other.role.collect(now)) {
-    other.has_answered = other.has_answered || !role->empty();
-    seen_.has_leader = seen_.has_leader || role->starts_with("leader");
-    if (other.member.votes && !role->empty()) {
-      last_arrival_ = other.voter.state == OtherVoter::State::Runs ? last_arrival_ : now;
-      other.voter.state = OtherVoter::State::Runs;
-      one_runs_ = true;
-    } else if (role->starts_with("standby")) {
-      // It stays when the standby is promoted, and these servers are gone.
-      seen_.standby_index =
-          std::max<std::uint64_t>(seen_.standby_index, std::stoull(role->substr(role->find(' '))));
-    }
+  const std::string role = other.role.collect(now).value_or("");
+  if (other.member.votes && !role.empty()) {
+    seen_.has_leader = seen_.has_leader || role.starts_with("leader");
+    last_arrival_ = other.voter.state == OtherVoter::State::Runs ? last_arrival_ : now;
+    other.voter.state = OtherVoter::State::Runs;
+    one_runs_ = true;
+  } else if (role.contains(' ')) {
+    // It stays when the standby is promoted, and these servers are gone.
+    other.has_told_index = true;
+    seen_.standby_index =
+        std::max<std::uint64_t>(seen_.standby_index, std::stoull(role.substr(role.find(' '))));
   }
   other.role.repeat(now, kBetweenStartQuestions, [&] {
     Target target = server_;
@@ -171,11 +170,11 @@ const StartView& StartSurvey::look(Elapsed now) {
   const bool tells = now - told_at_ >= kBetweenStartQuestions;
   told_at_ = tells ? now : told_at_;
   seen_.voters.clear();
-  seen_.awaits_standby = false;
+  seen_.is_standby_silent = false;
   for (Asked& other : asked_) {
     ask(other, now);
     if (!other.member.votes) {
-      seen_.awaits_standby |= !other.has_answered && now - began_ < time_for_standby(seen_.past);
+      seen_.is_standby_silent |= !other.has_told_index;
       continue;
     }
     seen_.voters.push_back(other.voter);
@@ -183,6 +182,7 @@ const StartView& StartSurvey::look(Elapsed now) {
       announce_waiting({seen_.name, seen_.end.term, seen_.end.index, other.address});
     }
   }
+  seen_.awaits_standby = seen_.is_standby_silent && now - began_ < time_for_standby(seen_.past);
   seen_.is_patient = now - last_arrival_ < time_for_voters(seen_.past, one_runs_);
   return seen_;
 }
@@ -271,8 +271,7 @@ void await_start(const SupervisorOptions& options,
   if (!others.empty() && (has_standby || past != VolumePast::StoppedCleanly)) {
     // The server says what is wrong with files that cannot be read.
     if (const auto end = log_end_in(directory)) {
-      await_others(
-          options, {.name = name, .end = *end, .past = past, .has_standby = has_standby}, others);
+      await_others(options, {.name = name, .end = *end, .past = past}, others);
     }
   }
   notes.note_started();

@@ -227,6 +227,13 @@ std::optional<api::Problem> behind_standby(const Observation& seen) {
   }
   const auto& key = seen.cluster.key;
   std::string keep;
+  if (api::standby_status(seen.cluster).value_or(api::StandbyStatus{}).has_diverged()) {
+    return api::Problem{"QuorumLost",
+                        "The servers do not start, because their volumes come from a backup. " +
+                            api::standby_advice(seen.cluster),
+                        true,
+                        "no leader"};
+  }
   if (peer) {
     keep = fmt::format(
         "To keep its data, run kubectl baokeeper recover {} -n {} at that site, and then here: "
@@ -240,7 +247,8 @@ std::optional<api::Problem> behind_standby(const Observation& seen) {
       "QuorumLost",
       fmt::format(
           "The servers do not start, because their volumes come from a backup, and the standby "
-          "has later writes or does not answer. {}To go on without the standby and such writes: {}",
+          "has later writes or does not answer. They start by themselves if all its servers answer "
+          "and have none. {}To go on without the standby and such writes: {}",
           keep,
           recover_command(seen)),
       true,

@@ -74,7 +74,6 @@ class OlderPrimary(LiveStory):
         token = self.vault.token()
         self.waits_for_a_person()
         self.run_plugin(west, "recover", "--nonce", recovering.survey(west)["nonce"])
-        two_sites.wait_role(self.vault, "SitesDiverged")
         self.run_plugin(self.vault, "rejoin", "--yes")
         two_sites.wait_role(self.vault, "Following")
         west.sign_in(token)
@@ -96,6 +95,22 @@ class OlderPrimary(LiveStory):
         self.addCleanup(os.kill, standby, signal.SIGCONT)
         self.vault.kill_pod(self.vault.pod(0))
         stays("nobody leads", lambda: self.vault.leader() is None, 35)
+
+    def test_a_backup_from_before_a_switch_over_leaves_the_new_primary_alone(self):
+        self.vault.create(1).wait_running()
+        self.vault.enable_store()
+        token = self.vault.token()
+        west = two_sites.add_standby(self.vault, Cluster(f"{self.namespace}-west", "west"), replicas=1)
+        backup = self.enterContext(tempfile.TemporaryDirectory())
+        self.pause_server(lambda volume: subprocess.run(["cp", "-a", f"{volume}/.", backup], check=True))
+        self.run_plugin(west, "switch-over")
+        west.sign_in(token)
+        self.assertTrue(west.write(west.leader_endpoint(), "later", "yes"))
+        self.replace_pod(lambda volume: subprocess.run(["cp", "-a", "--remove-destination", f"{backup}/.", volume], check=True))
+        stays("only the new primary leads", lambda: west.leader() and not self.vault.leader(), 45)
+        self.run_plugin(self.vault, "rejoin", "--yes")
+        two_sites.wait_role(self.vault, "Following")
+        self.assertEqual(west.read(west.leader_endpoint(), "later"), "yes")
 
     def test_a_silent_standby_that_is_far_ahead(self):
         self.says_so_until_it_rejoins(self.lose_writes(50, self.replace_server, standby_answers=False))

@@ -84,6 +84,13 @@ TEST_F(PluginWorstDay, RejoinNeedsAYes) {
   EXPECT_EQ(stage.run({"rejoin", "vault", "--yes"}), kDone) << said();
 }
 
+TEST_F(PluginWorstDay, RejoinWaitsUntilTheOperatorHasSeenThePromotion) {
+  next("standby", R"({"phase": "Leading", "nonce": "feedf00d"})");
+  next("standby", kDiverged);
+  next("standby", R"({"phase": "Following", "nonce": "0ddba11a"})");
+  EXPECT_EQ(stage.run({"rejoin", "vault", "--yes"}), kDone) << said();
+}
+
 TEST_F(PluginWorstDay, RejoinLeavesNoRequestWhileTheOtherSiteIsAway) {
   next("standby", R"({"phase": "Leading", "nonce": "feedf00d", "waitingReason": "SitesDiverged"})");
   EXPECT_EQ(stage.run({"rejoin", "vault", "--yes"}), kNotDone) << said();

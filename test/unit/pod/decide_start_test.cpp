@@ -84,12 +84,14 @@ TEST(DecideStart, StartsNobodyBehindTheStandby) {
 
 TEST(DecideStart, WaitsForASilentStandbyOnlyOnARestoredVolume) {
   StartView seen = view_of(0, {100});
-  seen.has_standby = true;
+  seen.is_standby_silent = true;
   EXPECT_EQ(decide_start(seen), StartVerdict::Start);
   seen.past = VolumePast::Restored;
   seen.is_patient = false;
   EXPECT_EQ(decide_start(seen), StartVerdict::StandbyMayBeAhead);
   seen.standby_index = 90;
+  EXPECT_EQ(decide_start(seen), StartVerdict::StandbyMayBeAhead) << "only a stale server answers";
+  seen.is_standby_silent = false;
   EXPECT_EQ(decide_start(seen), StartVerdict::Start);
 }
 
