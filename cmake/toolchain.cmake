@@ -1,8 +1,7 @@
 # Compiler, flags and libraries that every target shares. They must be the same in each translation unit: Boost's
 # separate compilation depends on it.
-if(NOT (CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 16) AND
-   NOT (CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL 19))
-  message(FATAL_ERROR "Baokeeper needs GCC 16 or clang 19, or newer: g++ 12 miscompiles coroutines (test/toolchain shows how). "
+if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "Clang" OR CMAKE_CXX_COMPILER_VERSION VERSION_LESS 19)
+  message(FATAL_ERROR "Baokeeper needs clang 19 or newer: GCC 12 and 16 miscompile coroutines (test/toolchain shows how). "
                       "Run dev/setup, then use dev/build or a preset of CMakePresets.json.")
 endif()
 
@@ -44,7 +43,7 @@ target_compile_options(baokeeper_flags INTERFACE -Wall -Wextra -Werror -Wno-miss
   -ffunction-sections -fdata-sections
   # __FILE__ is the same in every folder: the compiler cache then serves clones, and no path of the machine is in the binary.
   -ffile-prefix-map=${CMAKE_SOURCE_DIR}/=)
-target_link_options(baokeeper_flags INTERFACE $<$<CXX_COMPILER_ID:Clang>:-fuse-ld=lld-19> -Wl,--gc-sections)
+target_link_options(baokeeper_flags INTERFACE -fuse-ld=lld-19 -Wl,--gc-sections)
 # Every preset but a release has the target, so that clang-tidy knows how the file is compiled.
 if(NOT BAOKEEPER_STATIC)
   add_library(optimised_strings OBJECT EXCLUDE_FROM_ALL ${CMAKE_SOURCE_DIR}/cmake/optimised_strings.cpp)

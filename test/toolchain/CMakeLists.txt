@@ -6,7 +6,7 @@ foreach(variant "O0;-O0" "O2;-O2" "asan;-O2;-fsanitize=address;-fno-omit-frame-p
   target_compile_options(${target} PRIVATE ${variant})
   target_compile_definitions(${target} PRIVATE BOOST_ASIO_NO_DEPRECATED FMT_HEADER_ONLY)
   target_link_libraries(${target} PRIVATE Threads::Threads)
-  target_link_options(${target} PRIVATE ${variant} $<$<CXX_COMPILER_ID:Clang>:-fuse-ld=lld-19>)
+  target_link_options(${target} PRIVATE ${variant} -fuse-ld=lld-19)
   if(suffix STREQUAL "asan")
     # Frame recycling hides use-after-free and double destruction of frames.
     target_compile_definitions(${target} PRIVATE BOOST_ASIO_DISABLE_AWAITABLE_FRAME_RECYCLING)

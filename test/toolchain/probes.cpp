@@ -146,6 +146,13 @@ Task<void> g4() {
   expect(size == 4, "G4: ?: gave the other value");
   const bool both = co_await answer(true) && co_await answer(false);
   expect(!both, "G4: && gave another value");
+  int evaluated = 0;
+  const auto word = [&evaluated](const char* text) {
+    ++evaluated;
+    return std::string(text);
+  };
+  co_await length(choose ? Tracked(word("taken").c_str()) : Tracked(word("not taken").c_str()));
+  expect(evaluated == 1, "G4: both sides of ?: in an awaited call were evaluated");
 }
 
 // G5: braced lists in the awaited call.
