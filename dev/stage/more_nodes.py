@@ -12,7 +12,7 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from dev import ROOT
-from dev.stage import CLUSTER_DIR, IP_FAMILIES, NODE_ADDRESS, node
+from dev.stage import CLUSTER_DIR, NODE_ADDRESS, node, packets
 from dev.stage.clients import api
 from dev.stage.clients.cluster import is_ready
 from dev.stage.waiting import until
@@ -29,10 +29,10 @@ def _ctr(directory: Path, *words: str | Path) -> subprocess.CompletedProcess[str
     return subprocess.run(command, capture_output=True, text=True, check=False)
 
 
-def _shell(directory: Path, *words: str | Path) -> bool:
-    """Calls a function of dev/cluster/process.sh for the processes of this folder."""
-    script = 'CLUSTER_DIR=$PWD; . "$0"; "$@"'
-    return not subprocess.run(["bash", "-c", script, ROOT / "dev/cluster/process.sh", *words], cwd=directory, check=False).returncode
+def shell(directory: Path, *words: str | Path) -> bool:
+    """Calls a function of dev/cluster/process.sh or apiserver.sh for the processes of this folder."""
+    script = 'CLUSTER_DIR=$PWD; . "$0/process.sh"; . "$0/apiserver.sh"; "$@"'
+    return not subprocess.run(["bash", "-c", script, ROOT / "dev/cluster", *words], cwd=directory, check=False).returncode
 
 
 def _derive(directory: Path, name: str, changes: dict[str, str], more: str = "") -> None:
@@ -48,7 +48,7 @@ def _start_containerd(directory: Path) -> None:
     _derive(directory, "netns", {})
     _derive(directory, "containerd.toml", {"  sandbox_image": "  netns_mounts_under_state_dir = true\n  sandbox_image"})
     (directory / "log").mkdir(exist_ok=True)
-    _shell(directory, "start", "containerd", "containerd", "-c", "containerd.toml")
+    shell(directory, "start", "containerd", "containerd", "-c", "containerd.toml")
     until(f"the containerd in {directory}", lambda: not _ctr(directory, "version").returncode, 60)
 
 
@@ -63,7 +63,7 @@ def _give_images(directory: Path, images: Sequence[str]) -> None:
                     raise AssertionError(f"{image}: {done.stderr}")
             archive.unlink()
     finally:
-        _shell(IMAGES, "stop", "containerd")
+        shell(IMAGES, "stop", "containerd")
     (directory / "containerd").mkdir()
     subprocess.run(["cp", "--archive", "--link", IMAGES / "containerd/root", directory / "containerd"], check=True)
     for database in directory.glob("containerd/root/*/*.db"):
@@ -118,7 +118,7 @@ class Node:
         flags += [f"--root-dir={self.directory}/kubelet", f"--cert-dir={self.directory}/pki"]
         # kube-router enforces policies for the pods of every node that has its address.
         flags += [f"--node-ip={NODE_ADDRESS}", f"--node-labels={(self.directory / 'labels').read_text()}"]
-        _shell(self.directory, "start", "kubelet", CLUSTER_DIR / "programs" / "kubelet", *flags)
+        shell(self.directory, "start", "kubelet", CLUSTER_DIR / "programs" / "kubelet", *flags)
 
     def wait_ready(self) -> None:
         """Until the node controller has also taken its taints off."""
@@ -131,7 +131,7 @@ class Node:
         until(f"node {self.name} to be Ready", so, 120, 0.5, lambda: (self.directory / "log/kubelet.log").read_text()[-3000:])
 
     def state(self) -> str:
-        if not _shell(self.directory, "alive", "kubelet"):
+        if not shell(self.directory, "alive", "kubelet"):
             return "dead"
         return "cut off" if (self.directory / "cut").exists() else "running"
 
@@ -142,12 +142,7 @@ class Node:
         bridge = f"cni{number}"
         rules = [f"FORWARD -i {bridge} ! -o {bridge}", f"FORWARD ! -i {bridge} -o {bridge}", f"INPUT -i {bridge}"]
         rules += [f"POSTROUTING -o {bridge} -m addrtype --src-type LOCAL", f"INPUT -p tcp --dport {KUBELET_PORT + number}"]
-        tables = {"iptables": [*rules, f"INPUT -d 127.0.1.{number}", f"INPUT -s 127.0.1.{number}"]}
-        if "IPv6" in IP_FAMILIES:
-            tables["ip6tables"] = rules
-        for program, listed in tables.items():
-            lines = "".join(f"{'-A' if cut else '-D'} {rule} -j DROP\n" for rule in listed)
-            subprocess.run([f"{program}-restore", "--wait", "--noflush"], input=f"*mangle\n{lines}COMMIT\n", text=True, check=True)
+        packets.set_dropped(cut, rules, [f"INPUT -d 127.0.1.{number}", f"INPUT -s 127.0.1.{number}"])
         mark.touch() if cut else mark.unlink()
 
     def cut_off(self) -> None:
@@ -157,7 +152,7 @@ class Node:
     def kill(self) -> None:
         """As if it lost power: nobody gets a goodbye, not even a TCP reset."""
         self.cut_off()
-        _shell(self.directory, "send_signal", "KILL", "kubelet")
+        shell(self.directory, "send_signal", "KILL", "kubelet")
 
         def all_ended() -> bool:
             tasks = [line.split() for line in _ctr(self.directory, "tasks", "ls").stdout.splitlines()[1:]]
@@ -171,16 +166,16 @@ class Node:
     @contextlib.contextmanager
     def kubelet_hangs(self) -> Iterator[None]:
         """Its pods and their network go on."""
-        _shell(self.directory, "send_signal", "STOP", "kubelet")
+        shell(self.directory, "send_signal", "STOP", "kubelet")
         try:
             yield
         finally:
-            _shell(self.directory, "send_signal", "CONT", "kubelet")
+            shell(self.directory, "send_signal", "CONT", "kubelet")
 
     @contextlib.contextmanager
     def kubelet_is_dead(self) -> Iterator[None]:
         """Its pods and their network go on."""
-        _shell(self.directory, "send_signal", "KILL", "kubelet")
+        shell(self.directory, "send_signal", "KILL", "kubelet")
         try:
             yield
         finally:
@@ -191,14 +186,17 @@ class Node:
         if ours := sorted((mount for mount in mounts if mount.startswith(f"{below}/")), reverse=True):
             subprocess.run(["umount", "--lazy", *ours], check=True)
 
-    def bring_back(self) -> None:
-        """A dead node boots: its pods get new addresses, and have lost their volumes in memory."""
+    def connect(self) -> bool:
+        """Needs no API server. Whether it was dead and boots: its pods then get new addresses, and have lost their volumes in memory."""
         self._set_cut(False)
-        if self.state() == "dead":
+        if boots := self.state() == "dead":
             self._unmount(self.directory / "kubelet")
             self._start_kubelet()
-        elif not api.get("Node", None, self.name):  # a kubelet registers only when it starts
-            _shell(self.directory, "stop", "kubelet")
+        return boots
+
+    def bring_back(self) -> None:
+        if not self.connect() and not api.get("Node", None, self.name):  # a kubelet registers only when it starts
+            shell(self.directory, "stop", "kubelet")
             self._start_kubelet()
         self.wait_ready()
 
@@ -207,7 +205,7 @@ class Node:
         self.kill()
         if containers := _ctr(self.directory, "containers", "ls", "-q").stdout.split():
             _ctr(self.directory, "tasks", "rm", "--force", *containers)
-        _shell(self.directory, "stop", "containerd")
+        shell(self.directory, "stop", "containerd")
         self._unmount(self.directory)
         subprocess.run(["ip", "link", "delete", f"cni{self._number}"], capture_output=True, check=False)  # none without a pod
         self._set_cut(False)

@@ -9,6 +9,23 @@ import subprocess
 from dev.stage import CLUSTER_DIR
 from dev.stage.clients import api
 
+SANDBOX = ""  # in place of a container's name: the process that holds the pod's namespaces
+
+
+def _ctr(pod: dict, *words: str) -> str:
+    """What the containerd of its node says."""
+    further = CLUSTER_DIR / "nodes" / pod["spec"]["nodeName"]
+    command = ["ctr", "--address", str((further if further.exists() else CLUSTER_DIR) / "containerd.sock"), "-n", "k8s.io"]
+    return subprocess.run([*command, *words], capture_output=True, text=True, check=True).stdout
+
+
+def _first_process(pod: dict, containers: list[str]) -> int | None:
+    for line in _ctr(pod, "tasks", "ls").splitlines():
+        columns = line.split()
+        if columns[0] in containers and columns[2] != "STOPPED":  # its process id may be 0, or another's by now
+            return int(columns[1])
+    return None
+
 
 def container_process(pod, container=0):
     """Process id, on this machine, of the container's first process."""
@@ -18,14 +35,18 @@ def container_process(pod, container=0):
     runtime, _, wanted = statuses[container]["containerID"].partition("://")
     if runtime == "process":  # of the sandbox, which names it so
         return int(wanted)
-    further = CLUSTER_DIR / "nodes" / pod["spec"]["nodeName"]
-    command = ["ctr", "--address", str((further if further.exists() else CLUSTER_DIR) / "containerd.sock"), "-n", "k8s.io"]
-    listed = subprocess.run([*command, "tasks", "ls"], capture_output=True, text=True, check=True)
-    for line in listed.stdout.splitlines():
-        columns = line.split()
-        if columns[0] == wanted and columns[2] != "STOPPED":  # its process id may be 0, or another's by now
-            return int(columns[1])
+    if process := _first_process(pod, [wanted]):
+        return process
     raise AssertionError(f"no process of {pod['metadata']['name']}")
+
+
+def running_now(pod: dict, container: str = "openbao") -> int:
+    """The same from the node alone: without the API server, the pod's status does not tell of a restart."""
+    kind = f'labels."io.kubernetes.container.name"=={container}' if container else 'labels."io.cri-containerd.kind"==sandbox'
+    wanted = f'labels."io.kubernetes.pod.uid"=={pod["metadata"]["uid"]},{kind}'
+    if process := _first_process(pod, _ctr(pod, "containers", "ls", "-q", wanted).split()):
+        return process
+    raise LookupError(f"no process of {pod['metadata']['name']}")
 
 
 def children(process):
@@ -37,7 +58,10 @@ def children(process):
 
 def server_process(pod):
     """The OpenBao server itself, below whatever supervises it in the container."""
-    first = container_process(pod, "openbao")
+    return server_below(container_process(pod, "openbao"), pod["metadata"]["name"])
+
+
+def server_below(first: int, name: str = "its container") -> int:
     waiting = [first]
     while waiting:
         process = waiting.pop()
@@ -45,7 +69,7 @@ def server_process(pod):
             if pathlib.Path(f"/proc/{process}/comm").read_text().strip() == "bao":
                 return process
             waiting += children(process)
-    raise AssertionError(f"no server runs in {pod['metadata']['name']}")
+    raise AssertionError(f"no server runs in {name}")
 
 
 def tag_image(name, other, directory=CLUSTER_DIR):

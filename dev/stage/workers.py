@@ -10,7 +10,7 @@ import subprocess
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from dev.stage import installation
+from dev.stage import control_plane, installation
 from dev.stage.clients import api
 from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION, Cluster
 from dev.stage.more_nodes import Node, delete_orphans, nodes
@@ -86,7 +86,8 @@ def bring_back(worker: Node) -> None:
 
 
 def repair() -> None:
-    """Afterwards each zone has a worker, and all workers take pods."""
+    """Afterwards everybody reaches the API server and DNS, each zone has a worker, and all workers take pods."""
+    control_plane.mend()
     for zone in sorted(set(ZONES) - {worker.labels[ZONE] for worker in nodes()}):
         add(zone)
     for worker in nodes():
