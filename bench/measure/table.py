@@ -18,6 +18,7 @@ ORDER = [
     "live",
     "failover",
     "dead-node",
+    "kubernetes-away",
     "steady",
     "scale",
     "load",

@@ -112,6 +112,12 @@ def lease():
     return found[0] if found else None
 
 
+def wait_at_work() -> None:
+    """Until an operator renews the lease. After an outage, pods and lease look as before it."""
+    renewed = lease()["spec"].get("renewTime")
+    until("an operator to renew the lease", lambda: lease()["spec"].get("renewTime") != renewed, every=0.5, last=lambda: log()[-2000:])
+
+
 def leader_pod():
     """The pod whose name is in the lease, or None."""
     holder = api.at(lease(), "spec", "holderIdentity") or ""

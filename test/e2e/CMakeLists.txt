@@ -23,7 +23,7 @@ set(alone lease_flood create cured drain login_keys operator_loss operator_upgra
     one_namespace uninstall
     flux argocd release_files take_over tenants openshift registry chaos installations imported switch_chart switch_clients switch_vault from_bucket applications)
 # These add three workers, and make them fail.
-set(on_workers node_contract dead_node node_in_jobs node_in_upgrades node_gone crowded_node drained_nodes node_in_switch)
+set(on_workers node_contract dead_node node_in_jobs node_in_upgrades node_gone crowded_node drained_nodes node_in_switch kubernetes_away)
 list(APPEND alone ${on_workers})
 foreach(story ${side_by_side} ${alone})
   file(GLOB file ${CMAKE_CURRENT_SOURCE_DIR}/*/${story}_test.py)

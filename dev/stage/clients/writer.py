@@ -13,7 +13,7 @@ KEYS = 50
 class Writer:
     """Writes from __enter__ to __exit__. REQUIRES: kv/ is mounted."""
 
-    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS, mounted=False, keys=KEYS):
+    def __init__(self, cluster, suffix="-active", period=PERIOD_SECONDS, mounted=False, keys=KEYS, prefix=None):
         if not mounted:  # which takes a leader
             cluster.enable_store()
         self._period, self._keys = period, keys
@@ -22,7 +22,7 @@ class Writer:
         self._acknowledged = {}  # key -> number of the last write that succeeded
         self._cluster = cluster
         self._stopping = False
-        self._prefix = f"written{suffix}"
+        self._prefix = prefix or f"written{suffix}"
         self._thread = threading.Thread(target=self._run, daemon=True)
 
     def _run(self):

@@ -9,7 +9,7 @@ from dev import ROOT
 from dev.stage import NODE_ADDRESS, installation
 from dev.stage.cases.delivery_story import main
 from dev.stage.cases.story import Story
-from dev.stage.clients import api
+from dev.stage.clients import api, elections
 from dev.stage.clients.cluster import NEWER_VERSION, VERSION
 from dev.stage.clients.writer import Writer
 from dev.stage.installation import helm
@@ -94,10 +94,15 @@ class TakeOver(Story):
             self.record(write_gap_seconds=gap, failed_writes=failed)
             self.assertEqual(failed, 0)
 
+            # These servers still write their labels themselves.
+            elections.wait_active_follows(self.vault)
+            self.assertEqual(self.vault.identities(), servers)
+
             self.vault.change(version=NEWER_VERSION, image=f"openbao/openbao:{NEWER_VERSION}")
             upgraded = lambda: self.vault.status().get("currentVersion") == NEWER_VERSION
             until("the first upgrade", upgraded, 400, last=self.vault.describe)
             self.vault.wait_condition("Ready", "AsSpecified", "True", 120)
+            elections.wait_active_follows(self.vault)
         self.assertEqual(writer.lost(), [])
 
     def test_with_helm_4(self):

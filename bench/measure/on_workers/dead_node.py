@@ -95,11 +95,11 @@ def disks_stall(cluster: Cluster) -> tuple[list[str], int]:
     return reads, len(writer.lost())
 
 
-def requests_at_rest(cluster: Cluster) -> tuple[int, int]:
+def requests_at_rest(cluster: Cluster, seconds: int = REST_SECONDS) -> tuple[int, int]:
     """Those of the servers' pods, and those of the operators."""
     time.sleep(SETTLE_SECONDS)
     since = audit.mark()
-    time.sleep(REST_SECONDS)
+    time.sleep(seconds)
     account = f"system:serviceaccount:{cluster.namespace}:{cluster.pods()[0]['spec']['serviceAccountName']}"
     return len(audit.requests(since, account)), len(audit.requests(since))
 
@@ -114,7 +114,7 @@ def play(table: Table, cluster: Cluster, store: backing_up.ObjectStore) -> None:
     both = [leader_fails(cluster, f"{name} with the operator", fail, workers.move_operator) for name, fail in failures.items()]
     follower, backup_seconds = follower_dies_with_a_backup(cluster, store)
     every = [*alone, *both, follower]
-    worst(WORKERS_ROW, alone + both, lambda run: run.active, 10)
+    worst(WORKERS_ROW, alone + both, lambda run: run.active, 5)
     worst("any server's node fails -> the last failed write at -public", every, lambda run: run.public, 15)
     worst("a server's node fails -> the cluster is not Ready", [*alone, follower], lambda run: run.not_ready, 20)
     worst("... with the operator on that node", both, lambda run: run.not_ready, 40)

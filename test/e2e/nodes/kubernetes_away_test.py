@@ -1,0 +1,104 @@
+"""Servers elect, restart and serve without the API server and DNS. When Kubernetes returns, labels follow, and nothing is done in haste."""
+
+import contextlib
+import time
+
+from dev.stage import installation
+from dev.stage.cases.store_story import StoreStory
+from dev.stage.cases.story import main
+from dev.stage.cases.workers_story import WorkersStory
+from dev.stage.clients import api, backing_up, elections, outage, spread
+from dev.stage.clients.cluster import VERSION, is_ready
+from dev.stage.control_plane import API_REFUSES, API_SILENT, DNS_SILENT, KUBELETS_CUT_OFF, during
+from dev.stage.more_nodes import nodes
+from dev.stage.waiting import until
+
+OUTAGE_SECONDS = 70
+# The operator gives up the Jobs on a node that has really died 20 s after Kubernetes has noticed.
+CALLED_DEAD_SECONDS = 30
+
+
+class KubernetesAway(WorkersStory, StoreStory):
+    def create(self, **spec):
+        self.vault = self.cluster().create(**spread.SPEC, **spec)
+        self.check_whole(self.vault)
+        return elections.Known(self.vault)
+
+    def labels(self):
+        return {
+            pod["metadata"]["name"]: {name: value for name, value in pod["metadata"]["labels"].items() if name.startswith("openbao-")}
+            for pod in self.vault.pods()
+        }
+
+    def wait_labels(self, known):
+        """As OpenBao's own service registration writes them."""
+        same = {"openbao-sealed": "false", "openbao-initialized": "true", "openbao-version": VERSION, "openbao-perf-standby": "false"}
+
+        def right():
+            leader = known.leader()
+            return leader and self.labels() == {name: {**same, "openbao-active": str(name == leader).lower()} for name in known.pods}
+
+        until("the labels to be right", right, 60, 0.2, self.labels)
+
+    def elect(self, known, name, lose):
+        seen = elections.elect(known, lose)
+        self.record(**{f"{name}_{lose.__name__}_at_a_server_seconds": seen.own_address, f"{name}_{lose.__name__}_at_active_seconds": seen.active})
+        self.assertLess(max(seen.own_address, seen.active), elections.PATIENCE_SECONDS, known.describe())
+        return seen
+
+    def play_elections(self, name, fault):
+        """No operator runs, so the pods alone write the labels."""
+        known = self.create()
+        self.wait_labels(known)
+        before = known.processes()
+        with installation.away():
+            with during(fault, DNS_SILENT):
+                held = [self.elect(known, name, lose) for lose in (elections.crashes, elections.steps_down)]
+                known.wait_following(60)
+                running = known.processes()
+            returned = time.monotonic()
+            self.wait_labels(known)
+            self.record(**{f"{name}_labels_after_seconds": time.monotonic() - returned})
+        self.assertEqual({name for name in before if running[name] != before[name]}, {held[0].former})
+        known.wait_back()
+        self.assertEqual(known.restarted(running), [])
+        self.assertEqual([write for seen in held for write in seen.lost()], [])
+
+    def test_elections_while_the_api_server_refuses(self):
+        self.play_elections("refusing", API_REFUSES)
+
+    def test_elections_while_the_api_server_is_silent(self):
+        self.play_elections("silent", API_SILENT)
+
+    def wait_called_dead(self):
+        """Until an operator is at work and has to see that."""
+        until("Kubernetes to call the workers dead", lambda: not any(is_ready(api.get("Node", None, one.name)) for one in nodes()), every=1)
+        installation.wait_at_work()
+
+    def test_kubelets_return_later_than_the_api_server(self):
+        known = self.create(**backing_up.spec(self.namespace, self.store))
+        until("the test of the store", lambda: "finishedAt" in backing_up.status(self.vault).get("storeCheck", {}), every=1)
+        until("its pod to end", lambda: len([pod for pod in api.items("Pod", self.namespace) if pod["status"]["phase"] == "Running"]) == 3, every=1)
+        running = known.processes()
+        with contextlib.ExitStack() as late:
+            late.enter_context(self.store.held())
+            backing_up.ask(self.vault, "now")
+            job = outage.running_job(self.vault, "backup")["metadata"]
+            late.enter_context(during(KUBELETS_CUT_OFF))
+            with during(API_REFUSES):
+                time.sleep(OUTAGE_SECONDS)
+            self.say("the API server is back")
+            self.wait_called_dead()
+            self.say("the workers count as dead")
+            time.sleep(CALLED_DEAD_SECONDS)
+            now = api.at(api.get("Pod", self.namespace, job["name"]), "metadata", default={})
+            self.assertEqual((now.get("uid"), now.get("deletionTimestamp")), (job["uid"], None), backing_up.status(self.vault))
+            self.assertFalse(backing_up.status(self.vault).get("consecutiveFailures"), backing_up.status(self.vault))
+        self.assertNotIn("lastFailureMessage", backing_up.wait_good(self.vault, 1, 180))
+        known.wait_back()
+        self.assertEqual(known.restarted(running), [])
+        self.wait_labels(known)
+
+
+if __name__ == "__main__":
+    main()
