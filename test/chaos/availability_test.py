@@ -1,8 +1,11 @@
 """The chaos story counts the seconds in which a cluster was Ready while its clients failed, and names the fault."""
 
+import math
 import unittest
 
+from dev.stage.chaos import promises
 from dev.stage.chaos.availability import Attempt, Span, failing_under_ready, ready
+from dev.stage.chaos.promises import Struck
 
 ALWAYS = [Span(0, 100)]
 
@@ -32,6 +35,40 @@ class Availability(unittest.TestCase):
         faults = [Span(0, 1, "long ago"), Span(2, 5, "etcd_frozen"), Span(9, 11, "node_dies"), Span(50, 60, "later")]
         (stretch,) = failing_under_ready(client(10, 11), ALWAYS, faults)
         self.assertEqual((stretch["faults"], stretch["answers"]), (["node_dies", "5 s after etcd_frozen"], {"503": 2}))
+
+
+def struck(fault, began, ended, cluster="a"):
+    return Struck(began, ended, fault, fault, cluster)
+
+
+def counted(failing, *faults):
+    """For the clients of cluster a: at its Services, and at its servers."""
+    ways = (promises.excused_at_services, promises.excused_at_servers)
+    return [[one["seconds"] for one in failing_under_ready(client(*failing), ALWAYS, faults, excused(faults, "a"))] for excused in ways]
+
+
+class WithoutKubernetes(unittest.TestCase):
+    AWAY = struck("api_server_silent", 20, 60)
+
+    def test_a_service_may_lead_to_a_dead_node_but_a_server_has_to_take_writes(self):
+        self.assertEqual(counted(range(23, 60), self.AWAY, struck("node_dies", 23, 43, "b")), [[], [37]])
+
+    def test_the_seconds_before_and_after_add_up(self):
+        self.assertEqual(counted(range(17, 78), self.AWAY, struck("server_killed", 17, 17.1)), [[21], [61]])
+
+    def test_without_a_loss_in_that_cluster_nothing_is_excused(self):
+        others = [struck("server_killed", 22, 23, "b"), struck("server_killed", 5, 10), struck("", 22, 23), struck("operator_killed", 22, 23)]
+        self.assertEqual(counted(range(20, 60), self.AWAY, *others), [[40], [40]])
+
+    def test_nothing_is_excused_while_status_can_change(self):
+        for fault in ("servers_cut_from_api", "dns_silent", "kubelet_killed"):
+            self.assertEqual(counted(range(20, 60), struck(fault, 20, 60), struck("disk_stalls", 20, 60)), [[40], [40]])
+
+    def test_a_leader_with_a_stalled_disk_may_stay_until_the_stall_ends(self):
+        self.assertEqual(counted(range(22, 60), self.AWAY, struck("disk_stalls", 22, 52)), [[], [8]])
+
+    def test_a_checkpoint_judges_faults_that_have_not_ended(self):
+        self.assertEqual(counted(range(22, 100), struck("etcd_frozen", 20, math.inf), struck("node_dies", 22, math.inf)), [[], [78]])
 
 
 if __name__ == "__main__":

@@ -57,18 +57,28 @@ def _blamed(stretch: Span, faults: Sequence[Span]) -> list[str]:
     return active + [f"{stretch.began - fault.ended:.0f} s after {fault.name}" for fault in earlier[-1:]]
 
 
-def failing_under_ready(attempts: Sequence[Attempt], when_ready: Sequence[Span], faults: Sequence[Span]) -> list[dict[str, Any]]:
-    """The stretches, the longest first, each with its faults and with what the clients got."""
+def _counted(stretch: Span, excused: Sequence[Span]) -> float:
+    return stretch.seconds - sum(min(one.ended, stretch.ended) - max(one.began, stretch.began) for one in excused if one.overlaps(stretch))
+
+
+def failing_under_ready(
+    attempts: Sequence[Attempt], when_ready: Sequence[Span], faults: Sequence[Span], excused: Sequence[Span] = ()
+) -> list[dict[str, Any]]:
+    """The stretches, the longest first, each with its faults and with what the clients got.
+
+    `excused` seconds do not count, but do not end a stretch either. REQUIRES: they do not overlap each other.
+    """
     stretches = [
         Span(max(bad.began, good.began), min(bad.ended, good.ended)) for bad in failing(attempts) for good in when_ready if bad.overlaps(good)
     ]
     failures = [one for one in attempts if one.trouble]
     return [
         {
-            "seconds": round(stretch.seconds, 1),
+            "seconds": round(_counted(stretch, excused), 1),
             "began": stretch.began,
             "faults": _blamed(stretch, faults),
             "answers": dict(collections.Counter(one.trouble for one in failures if stretch.overlaps(one))),
         }
-        for stretch in sorted(stretches, key=lambda one: -one.seconds)
+        for stretch in sorted(stretches, key=lambda one: -_counted(one, excused))
+        if _counted(stretch, excused) > 0
     ]

@@ -56,15 +56,19 @@ def _fill(disk: int) -> None:
 
 
 class MachineFaults(Faults):
-    def __init__(self, chance: random.Random, struck: Callable[[], object]) -> None:
+    def __init__(self, chance: random.Random, cluster: Cluster, struck: Callable[[], object]) -> None:
         """`struck` is called when a fault that goes on for long can take no further server or Job away."""
-        super().__init__(chance)
-        self._struck = struck
+        super().__init__(chance, cluster)
+        self._struck, self._status = struck, cluster.status()
+        self._volumes: dict[str, os.PathLike[str]] = {}
+        for name in (pod["metadata"]["name"] for pod in self._pods):
+            with contextlib.suppress(KeyError, TypeError):  # it has none yet, or none any more
+                self._volumes[name] = hanging.volume_of(cluster, name)
 
     @contextlib.contextmanager
-    def _worker(self, cluster: Cluster) -> Iterator[tuple[Node, int]]:
+    def _worker(self) -> Iterator[tuple[Node, int]]:
         """That of one of its servers, and for how long it fails. It takes pods again afterwards."""
-        worker = workers.node_of(self._server(cluster))
+        worker = workers.node_of(self._server())
         seconds = self._lasts(NODE_SECONDS)
         end = time.monotonic() + seconds
         try:
@@ -72,33 +76,34 @@ class MachineFaults(Faults):
             time.sleep(max(0.0, end - time.monotonic()))
         finally:
             try:
+                worker.connect()  # on time, also while the API server is away
                 patiently(lambda: workers.bring_back(worker))
             except OUTAGES as why:  # this must not pass for a fault that found no victim
                 raise RuntimeError(f"{worker.name} did not come back") from why
 
-    def node_dies(self, cluster: Cluster) -> None:
-        with self._worker(cluster) as (worker, _seconds):
+    def node_dies(self) -> None:
+        with self._worker() as (worker, _seconds):
             worker.kill()
             self._struck()
 
-    def node_cut_off(self, cluster: Cluster) -> None:
-        with self._worker(cluster) as (worker, _seconds):
+    def node_cut_off(self) -> None:
+        with self._worker() as (worker, _seconds):
             worker.cut_off()
             self._struck()
 
-    def node_drained(self, cluster: Cluster) -> None:
+    def node_drained(self) -> None:
         """A disruption budget may hold the drain up, as in an upgrade. It is then given up when its time is over."""
-        with self._worker(cluster) as (worker, seconds):
+        with self._worker() as (worker, seconds):
             self.victim += ", not emptied" if workers.drain(worker, seconds).wait() else ", emptied"
 
-    def _disk(self, cluster: Cluster) -> contextlib.AbstractContextManager[int]:
-        return own_disk(hanging.volume_of(cluster, self._server(cluster)["metadata"]["name"]))
+    def _disk(self) -> contextlib.AbstractContextManager[int]:
+        return own_disk(self._volumes[self._server()["metadata"]["name"]])
 
-    def disk_fills(self, cluster: Cluster) -> None:
+    def disk_fills(self) -> None:
         """Room that the server gives back is taken too."""
-        if api.at(cluster.status(), "blueGreen", "phase", default="Idle") != "Idle":
+        if api.at(self._status, "blueGreen", "phase", default="Idle") != "Idle":
             raise LookupError("a full volume of Green ends a blue-green upgrade, on purpose")
-        with self._disk(cluster) as disk:
+        with self._disk() as disk:
             try:
                 for _ in range(self._lasts(SHORT_OR_LONG_SECONDS)):
                     _fill(disk)
@@ -106,8 +111,8 @@ class MachineFaults(Faults):
             finally:
                 os.unlink(FILLER, dir_fd=disk)
 
-    def disk_stalls(self, cluster: Cluster) -> None:
-        with self._disk(cluster) as disk:
+    def disk_stalls(self) -> None:
+        with self._disk() as disk:
             subprocess.run(["fsfreeze", "--freeze", f"/dev/fd/{disk}"], pass_fds=[disk], check=True)
             try:
                 time.sleep(self._lasts(SHORT_OR_LONG_SECONDS))

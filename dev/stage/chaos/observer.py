@@ -10,15 +10,18 @@ from collections.abc import Callable, Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
+from dev.cluster.cluster_api import Connection
+from dev.stage import CLUSTER_DIR
 from dev.stage.cases.chaos import OUTAGES
-from dev.stage.chaos import availability, parts
-from dev.stage.chaos.availability import Span
+from dev.stage.chaos import availability, parts, promises
 from dev.stage.chaos.judge import judge
 from dev.stage.clients import api, history
 from dev.stage.clients.cluster import Cluster
 from dev.stage.clients.witnesses import Witnesses
 
 STATUS_PERIOD_SECONDS = 0.5
+# A request that has vanished is sent again later and later, so the return of the API server would be seen late.
+STATUS_PATIENCE_SECONDS = 3
 KEPT_STRETCHES, SHOWN_KEYS = 10, 5
 COUNTED_AS = {"read": "reads", "write": "acknowledged writes", "delete": "acknowledged deletes"}
 TOKENS_COUNTED_AS = {"read": "uses of tokens", "write": "tokens created", "delete": "tokens revoked"}
@@ -38,9 +41,10 @@ class Observer:
     def __init__(self, clusters: Sequence[Cluster], seed: int, directory: Path, saw: Callable[[dict[str, Any]], None]) -> None:
         """`saw` is given each OpenBaoCluster that was read. The histories go to `directory`."""
         self.witnesses = {cluster.name: Witnesses(cluster, seed) for cluster in clusters}
-        self.faults: list[Span] = []
+        self.faults: list[promises.Struck] = []
         self._namespace, self._directory, self._saw = clusters[0].namespace, directory, saw
         self._changes: dict[str, list[tuple[float, bool]]] = collections.defaultdict(list)
+        self._moved: set[Witnesses] = set()
         self._ended = math.inf
 
     def _look(self) -> None:
@@ -50,14 +54,20 @@ class Observer:
             changes = self._changes[found["metadata"]["name"]]
             if not changes or changes[-1][1] != is_ready:
                 changes.append((time.monotonic(), is_ready))
+                if is_ready and (witnesses := self.witnesses.get(found["metadata"]["name"])):  # an operation may have replaced its pods
+                    self._moved.add(witnesses)
             self._saw(found)
+        for witnesses in list(self._moved):
+            witnesses.direct.take_addresses()
+            self._moved.remove(witnesses)
 
     def _follow_status(self) -> None:
         """It polls, because a watch would end with the API server."""
-        while self._ended == math.inf:
-            with contextlib.suppress(*OUTAGES):
-                self._look()
-            time.sleep(STATUS_PERIOD_SECONDS)
+        with api.through(Connection(str(CLUSTER_DIR / "pki/ca.crt"), STATUS_PATIENCE_SECONDS)):
+            while self._ended == math.inf:
+                with contextlib.suppress(*OUTAGES):
+                    self._look()
+                time.sleep(STATUS_PERIOD_SECONDS)
 
     @contextlib.contextmanager
     def watching(self) -> Iterator[None]:
@@ -73,11 +83,14 @@ class Observer:
 
     def _availability(self, name: str, calls: Sequence[history.Call]) -> dict[str, Any]:
         ready = availability.ready(list(self._changes[name]), min(self._ended, time.monotonic()))
-        stretches = availability.failing_under_ready(list(self.witnesses[name].attempts), ready, list(self.faults))
+        witnesses, faults = self.witnesses[name], list(self.faults)
+        stretches = availability.failing_under_ready(list(witnesses.attempts), ready, faults, promises.excused_at_services(faults, name))
+        direct = availability.failing_under_ready(list(witnesses.direct_attempts), ready, faults, promises.excused_at_servers(faults, name))
+        longest = sorted(stretches + direct, key=lambda stretch: -stretch["seconds"])[:KEPT_STRETCHES]
         return {
             "ready_seconds": round(sum(span.seconds for span in ready), 1),
             "failing_under_ready_seconds": round(sum(stretch["seconds"] for stretch in stretches), 1),
-            "stretches": [{**stretch, "began": _time_of_day(stretch["began"])} for stretch in stretches[:KEPT_STRETCHES]],
+            "stretches": [{**stretch, "began": _time_of_day(stretch["began"])} for stretch in longest],
             "longest_gap_seconds": round(history.longest_gap(calls), 1),
         }
 

@@ -1,8 +1,8 @@
 """Which fault strikes which cluster when. It follows from the seed alone. Pure.
 
 Faults overlap as far as the manual promises that a cluster goes on serving (docs/operations/health.md). It has to outlive the
-loss of one server or node without its operator, but needs the API server for that. So only one fault at a time takes servers
-away, a fault of the operator or of credentials may strike during it, and a fault of Kubernetes comes alone.
+loss of one server or node without its operator, and without Kubernetes. So only one fault at a time takes servers away, and a fault
+of the operator, of credentials or of Kubernetes may strike during it. A fault of Kubernetes never comes alone.
 """
 
 import dataclasses
@@ -16,10 +16,14 @@ OF_SERVERS = (
 )
 OF_OPERATOR = ("operator_killed", "operator_frozen", "operator_cut_off", "lease_from_another_clock")
 OF_CREDENTIALS = ("tokens_revoked", "authority_lost")
-OF_KUBERNETES = ("kubelet_killed", "api_server_killed", "etcd_frozen", "signing_key_changed")
+TAKE_THE_API = ("api_server_killed", "api_server_silent", "etcd_frozen", "signing_key_changed")  # from everybody
+OF_KUBERNETES = (*TAKE_THE_API, "servers_cut_from_api", "dns_silent", "kubelet_killed")
 ALL = (*OF_NODES, *OF_SERVERS, *OF_OPERATOR, *OF_CREDENTIALS, *OF_KUBERNETES)
+NEED_THE_API = ("node_drained", "pod_lost", "volume_lost")  # to strike
 WITH_ROOT_TOKEN, WITH_LOGINS = ("sealed",), ("colours", "restored")
 LATEST_SECOND_FAULT_SECONDS = 10
+# Shorter than any fault of Kubernetes, and than the repair of a server that was killed.
+WITH_KUBERNETES_SECONDS = (1, 4)
 
 
 @dataclasses.dataclass(frozen=True)
@@ -35,13 +39,31 @@ def _strike(chance: random.Random, fault: str, delay: float = 0) -> Strike:
     return Strike(fault, chance.choice(clusters), delay, chance.getrandbits(32))
 
 
+def _go_together(of_kubernetes: str, other: str) -> bool:
+    """A fault of a node and kubelet_killed would both start the same kubelet again."""
+    return of_kubernetes in OF_KUBERNETES and other in OF_SERVERS + (OF_NODES if of_kubernetes != "kubelet_killed" else ())
+
+
+def _with_kubernetes(chance: random.Random, of_kubernetes: str, other: str) -> list[Strike]:
+    delays = [0, chance.uniform(*WITH_KUBERNETES_SECONDS)]
+    if not (other in NEED_THE_API and of_kubernetes in TAKE_THE_API):
+        chance.shuffle(delays)
+    strike = _strike(chance, other, delays[0])
+    return [strike, Strike(of_kubernetes, strike.cluster, delays[1], chance.getrandbits(32))]
+
+
+def _turn(chance: random.Random, fault: str, faults: Sequence[str]) -> list[Strike]:
+    if others := [other for other in faults if _go_together(fault, other)]:
+        return _with_kubernetes(chance, fault, chance.choice(others))
+    beside = [other for other in faults if other in OF_OPERATOR + OF_CREDENTIALS]
+    if fault in OF_NODES + OF_SERVERS and beside and chance.random() < 0.5:
+        return [_strike(chance, fault), _strike(chance, chance.choice(beside), chance.uniform(0, LATEST_SECOND_FAULT_SECONDS))]
+    return [_strike(chance, fault)]
+
+
 def turns(seed: int, faults: Sequence[str] = ALL) -> Iterator[list[Strike]]:
-    """The strikes of each turn, without end. Every fault has had a turn before any has its second."""
+    """The strikes of each turn, without end; that of a server or node is listed first. Every fault has had a turn before any has its second."""
     chance = random.Random(seed)
-    beside = [fault for fault in faults if fault in OF_OPERATOR + OF_CREDENTIALS]
     while True:
         for fault in chance.sample(faults, len(faults)):
-            turn = [_strike(chance, fault)]
-            if fault in OF_NODES + OF_SERVERS and beside and chance.random() < 0.5:
-                turn.append(_strike(chance, chance.choice(beside), chance.uniform(0, LATEST_SECOND_FAULT_SECONDS)))
-            yield turn
+            yield _turn(chance, fault, faults)

@@ -1,7 +1,11 @@
-"""Four clients of one cluster that write and read all the time. Behind each Service, one keeps its connection and one does not."""
+"""Four clients of one cluster that write and read all the time. Behind each Service, one keeps its connection and one does not.
+
+A fifth writes at the servers' own addresses, which is all that is promised while the Services cannot change.
+"""
 
 import contextlib
 import functools
+import itertools
 import random
 import ssl
 import threading
@@ -29,14 +33,21 @@ class Client:
         self._endpoint, self._token, self._authorities = cluster.service(suffix), cluster.token(), {cluster.ca()}
         self._logs_in = not cluster.secret("-root-token")
 
-    def attempt(self, act):
-        """Calls act(session). What went wrong, or "" if nothing did."""
+    def _at(self, address):
+        return Endpoint(address, "".join(self._authorities), self._endpoint.server_name)
+
+    def take_authority(self):
+        with contextlib.suppress(*OUTAGES):
+            self._authorities = self._authorities | {self._cluster.ca()}
+            self._endpoint = self._at(self._endpoint.address)
+
+    def attempt(self, act, address=None):
+        """Calls act(session), with one server's `address` in place of the Service's. What went wrong, or "" if nothing did."""
+        endpoint = self._at(address) if address else self._endpoint
         try:
-            connection = self._kept or self._endpoint.connect(PATIENCE_SECONDS)
+            connection = self._kept or endpoint.connect(PATIENCE_SECONDS)
         except ssl.SSLCertVerificationError:
-            with contextlib.suppress(*OUTAGES):
-                self._authorities.add(self._cluster.ca())
-                self._endpoint = Endpoint(self._endpoint.address, "".join(self._authorities), self._endpoint.server_name)
+            self.take_authority()
             return "unknown CA"
         except OSError:
             return "no connection"  # nothing was sent, so the history has nothing to allow for
@@ -48,12 +59,36 @@ class Client:
                 self._kept = None
             if str(failure) == "403" and self._logs_in:
                 with contextlib.suppress(*OUTAGES):
-                    self._token = self_init.login(self._cluster.namespace, self._endpoint) or self._token
+                    self._token = self_init.login(self._cluster.namespace, endpoint) or self._token
             return str(failure)
         finally:
             if not self._kept:
                 connection.close()
         return ""
+
+
+class DirectClient(Client):
+    """It stays with a server until that fails, and then takes the next."""
+
+    def __init__(self, cluster):
+        super().__init__(cluster, "-active")
+        self._address, self._addresses = "", []
+        self.take_addresses()
+
+    def take_addresses(self):
+        self._addresses = [server.address for server in self._cluster.servers().values()] or self._addresses
+
+    def attempt(self, act, address=None):
+        addresses = self._addresses
+        place = addresses.index(self._address) if self._address in addresses else 0
+        trouble = super().attempt(act, addresses[place])
+        self._address = addresses[(place + bool(trouble)) % len(addresses)]
+        return trouble
+
+
+def _write_aside(session):
+    """Outside the history: a server that is no longer in the cluster may be among the addresses."""
+    session.must("PUT", "kv/direct", {"value": "any"})
 
 
 class Witnesses:
@@ -68,11 +103,24 @@ class Witnesses:
         cluster.wait_following()
         self._over, self._errors = threading.Event(), []
         self._rereader, self._read_back = Client(cluster, "-active"), 0
-        self._threads = [
-            threading.Thread(target=self._run, args=(f"{role} at {suffix}", Client(cluster, suffix, pooled), seed), daemon=True)
-            for suffix in ("-active", "-public")
-            for role, pooled in (("client", False), ("pooled client", True))
-        ]
+        self.direct, self.direct_attempts = DirectClient(cluster), []
+        self._clients, self._threads = [], []
+        self._add("client at the servers", self.direct, _write_aside, self.direct_attempts)
+        for suffix, pooled in itertools.product(("-active", "-public"), (False, True)):
+            name = f"{'pooled ' * pooled}client at {suffix}"
+            act = functools.partial(self.traffic.change_and_read, chance=random.Random(f"{seed} {cluster.name} {name}"))
+            self._add(name, Client(cluster, suffix, pooled), act, self.attempts)
+
+    def _add(self, name, client, act, attempts):
+        self._clients.append(client)
+        self._threads.append(threading.Thread(target=self._run, args=(name, client, act, attempts), daemon=True))
+
+    def do_without_api(self):
+        """Before it goes away. The servers may take up a new CA meanwhile, which real clients have in a mounted Secret."""
+        for client in self._clients:
+            client.take_authority()
+        with contextlib.suppress(*OUTAGES):
+            self.direct.take_addresses()
 
     def __enter__(self):
         for thread in self._threads:
@@ -85,13 +133,12 @@ class Witnesses:
             thread.join()
         self.check_alive()
 
-    def _run(self, name, client, seed):
-        act = functools.partial(self.traffic.change_and_read, chance=random.Random(f"{seed} {self.cluster.name} {name}"))
+    def _run(self, name, client, act, attempts):
         try:
             while not self._over.is_set():
                 began, trouble = time.monotonic(), client.attempt(act)
                 self._over.wait(PERIOD_SECONDS)
-                self.attempts.append(Attempt(began, time.monotonic(), trouble and f"{name}: {trouble}"))
+                attempts.append(Attempt(began, time.monotonic(), trouble and f"{name}: {trouble}"))
         except Exception as error:
             self._errors.append(error)
 

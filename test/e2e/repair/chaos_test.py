@@ -21,15 +21,15 @@ import time
 from dev import ROOT
 from dev.sandbox import volumes
 from dev.stage import bring_up, installation, results
-from dev.stage.cases.chaos import OUTAGES
+from dev.stage.cases.chaos import OUTAGES, patiently
 from dev.stage.cases.store_story import StoreStory
 from dev.stage.cases.story import EVIDENCE, SKIPPED, main, prepare
 from dev.stage.cases.workers_story import WorkersStory
 from dev.stage.chaos import judge, parts, plan, pod_logs
-from dev.stage.chaos.availability import Span
 from dev.stage.chaos.machines import MachineFaults
 from dev.stage.chaos.observer import COUNTED_AS, TOKENS_COUNTED_AS, Observer
 from dev.stage.chaos.operations import Operations
+from dev.stage.chaos.promises import Struck
 from dev.stage.clients import api
 from dev.stage.services import versitygw
 
@@ -69,38 +69,55 @@ class Chaos(WorkersStory, StoreStory):
         self.counts[what] += 1
         self.say(f"{what}: {about}")
 
-    def strike(self, strike):
-        time.sleep(strike.delay)
+    def spare_restores(self, strike, sparing):
+        """The cluster to strike. No restore begins until `sparing` is closed."""
         operations = self.operations
         cluster = next(one for one in operations.clusters if one.name == strike.cluster)
-        with contextlib.ExitStack() as sparing:
-            if strike.fault in plan.OF_NODES:  # every node has a server of the restored cluster
-                sparing.enter_context(operations.restoring)
-            elif cluster is operations.restored and operations.restoring.acquire(blocking=False):
-                sparing.callback(operations.restoring.release)
-            elif cluster is operations.restored:
-                cluster = operations.colours
-            faults = MachineFaults(random.Random(strike.seed), sparing.close)
+        if strike.fault in plan.OF_NODES:  # every node has a server of the restored cluster
+            sparing.enter_context(operations.restoring)
+        elif cluster is operations.restored and operations.restoring.acquire(blocking=False):
+            sparing.callback(operations.restoring.release)
+        elif cluster is operations.restored:
+            cluster = operations.colours
+        return cluster
+
+    def aim(self, turn, ends):
+        """Everything that needs the API server or may wait, before the first fault of the turn strikes."""
+        aimed = []
+        for strike in turn:
+            sparing = ends.enter_context(contextlib.ExitStack())
+            # A fault of Kubernetes is meant for the cluster that loses a server.
+            cluster = aimed[0][1] if aimed and strike.fault in plan.OF_KUBERNETES else self.spare_restores(strike, sparing)
+            aimed.append((strike, cluster, patiently(lambda: MachineFaults(random.Random(strike.seed), cluster, sparing.close)), sparing))
+            if strike.fault in plan.TAKE_THE_API:
+                for witnesses in self.observer.witnesses.values():
+                    witnesses.do_without_api()
+        return aimed
+
+    def strike(self, strike, cluster, faults, sparing):
+        with sparing:
+            time.sleep(strike.delay)
             self.say(f"{strike.fault} begins ({cluster.name})")
-            began, name = time.monotonic(), strike.fault
+            began, name, fault = time.monotonic(), strike.fault, strike.fault
             with self.noting:
                 place = len(self.observer.faults)
-                self.observer.faults.append(Span(began, math.inf, name))
+                self.observer.faults.append(Struck(began, math.inf, name, fault, cluster.name))
             try:
-                getattr(faults, strike.fault)(cluster)
+                getattr(faults, strike.fault)()
                 name = f"{name} {faults.victim or cluster.name * (name in plan.OF_CREDENTIALS)}".strip()
                 self.counts.update(["faults", f"faults of the kind {strike.fault}"])
                 self.say(f"{name}: over")
             except (*OUTAGES, AssertionError) as why:
-                name += " (no victim)"
+                name, fault = f"{name} (no victim)", ""
                 self.count("faults that found no victim", f"{strike.fault} {why!r}")
-            self.observer.faults[place] = Span(began, time.monotonic(), name)
+            self.observer.faults[place] = Struck(began, time.monotonic(), name, fault, cluster.name)
 
     def break_things(self, pool, working, minutes):
         for turn in plan.turns(self.start.seed, FAULTS):
             if time.monotonic() > self.began + minutes * 60 or any(one.done() for one in working):
                 return
-            list(pool.map(self.strike, turn))
+            with contextlib.ExitStack() as ends:
+                list(pool.map(lambda aimed: self.strike(*aimed), self.aim(turn, ends)))
             time.sleep(PAUSE_SECONDS)
 
     def keep(self, until):
@@ -155,7 +172,8 @@ class Chaos(WorkersStory, StoreStory):
         self.assertEqual([one for one in stretches if one[1]["seconds"] > MOST_SECONDS_FAILING_UNDER_READY], [])
         # A history in which nothing has happened is right, too.
         for name, witnesses in self.observer.witnesses.items():
-            self.assertGreater(sum(not one.trouble for one in witnesses.attempts), len(witnesses.attempts) // 4, name)
+            for attempts in (witnesses.attempts, witnesses.direct_attempts):
+                self.assertGreater(sum(not one.trouble for one in attempts), len(attempts) // 4, name)
         self.assertLessEqual({*COUNTED_AS.values(), *TOKENS_COUNTED_AS.values()}, set(self.start.counts))
         self.assertGreater(self.counts["faults"], self.start.minutes / 3)
 
