@@ -54,7 +54,10 @@ class KubernetesAway(WorkersStory, StoreStory):
         with installation.away():
             with during(fault, DNS_SILENT):
                 held = [self.elect(known, name, lose) for lose in (elections.crashes, elections.steps_down)]
+                if known.leader() == held[0].former:  # its labels from before the outage would be right
+                    held.append(self.elect(known, f"{name}_again", elections.steps_down))
                 known.wait_following(60)
+                self.assertNotEqual(known.leader(), held[0].former)
                 running = known.processes()
             returned = time.monotonic()
             self.wait_labels(known)
