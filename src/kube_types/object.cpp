@@ -86,8 +86,8 @@ void write_canonical(const json::value& value, std::string& out) {
 }
 
 /// Members by which Kubernetes merges lists of objects; the first that both sides carry identifies
-/// an element.
-constexpr std::string_view kMergeKeys[] = {"name", "mountPath", "containerPort", "ip", "uid"};
+/// an element. One volume may be mounted twice.
+constexpr std::string_view kMergeKeys[] = {"mountPath", "name", "containerPort", "ip", "uid"};
 
 std::string_view merge_key(const json::array& live, const json::array& desired) {
   for (const auto key : kMergeKeys) {

@@ -52,6 +52,11 @@ TEST(Contains, NamedElementsAreComparedByName) {
   EXPECT_FALSE(contains(live, parse(R"([{"name":"x","image":"1"},{"name":"z","image":"2"}])")));
 }
 
+TEST(Contains, MountsAreComparedByPath) {
+  const auto mounts = parse(R"([{"name":"x","mountPath":"/a"},{"name":"x","mountPath":"/b"}])");
+  EXPECT_TRUE(contains(mounts, mounts));
+}
+
 TEST(Contains, NumbersCompareByValue) {
   EXPECT_TRUE(contains(parse("5"), parse("5.0")));
   EXPECT_FALSE(contains(parse("5"), parse("6")));
