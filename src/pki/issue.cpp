@@ -15,7 +15,9 @@
 namespace baokeeper::pki {
 namespace {
 
-constexpr std::chrono::hours kClockSkew{1};
+/// Our own clock may be the one that is ahead. With its year, a server's certificate stays within
+/// the 398 days that the strictest clients accept.
+constexpr std::chrono::days kClockSkew{30};
 constexpr std::size_t kCommonNameLimit = 64;  // X.520 ub-common-name
 constexpr std::string_view kOrganization = "OpenBao Operator";
 constexpr std::string_view kAuthoritySuffix = " OpenBao Root CA";

@@ -1,5 +1,5 @@
 // Makes certificates: a CA for a cluster, server certificates under it, and a self-signed one for
-// our own endpoints. ECDSA P-256, 128-bit random serials, valid from an hour ago (clocks differ).
+// our own endpoints. ECDSA P-256, 128-bit random serials, valid from 30 days ago (clocks differ).
 #pragma once
 
 #include "baokeeper/base/result.hpp"

@@ -73,13 +73,14 @@ TEST_F(ReissueTest, RotationIsDueInTime) {
   EXPECT_EQ(reason(end - kRotation - 1min), "");
   EXPECT_TRUE(reason(end - kRotation + 1min).starts_with("RotationDue"));
   EXPECT_TRUE(reason(end + 1min).starts_with("RotationDue"));
-  EXPECT_TRUE(reason(kNow - 2h).starts_with("NotYetValid"));
+  EXPECT_EQ(reason(kNow - 2h), "") << "the clock was ahead when it was issued";
+  EXPECT_TRUE(reason(kNow - 24h * 31).starts_with("NotYetValid"));
 }
 
 TEST_F(ReissueTest, AnExcessiveRotationPeriodDoesNotReissueOnEveryPass) {
   EXPECT_EQ(reason(kNow, 24h * 400), "");
-  EXPECT_EQ(reason(kNow + 24h * 120, 24h * 400), "");
-  EXPECT_TRUE(reason(kNow + 24h * 123, 24h * 400).starts_with("RotationDue"));
+  EXPECT_EQ(reason(kNow + 24h * 100, 24h * 400), "");
+  EXPECT_TRUE(reason(kNow + 24h * 103, 24h * 400).starts_with("RotationDue"));
 }
 
 TEST(ParseCertificate, ReadsTheFirstOfAChain) {

@@ -71,7 +71,7 @@ TEST_F(IssueTest, CaIsWhatTheSpecSays) {
   const auto facts = parse_certificate(authority.certificate_pem);
   ASSERT_TRUE(facts.ok());
   EXPECT_TRUE(facts->is_authority);
-  EXPECT_EQ(facts->not_before, kNow - 1h);
+  EXPECT_EQ(facts->not_before, kNow - 24h * 30);
   EXPECT_EQ(facts->not_after, kNow + 24h * 3650);
 }
 
@@ -88,7 +88,7 @@ TEST_F(IssueTest, ServerCertificateIsWhatTheSpecSays) {
   EXPECT_TRUE(key_belongs_to(leaf.certificate_pem, leaf.key_pem));
   const auto facts = parse_certificate(leaf.certificate_pem);
   ASSERT_TRUE(facts.ok());
-  EXPECT_EQ(facts->not_before, kNow - 1h);
+  EXPECT_EQ(facts->not_before, kNow - 24h * 30);
   EXPECT_EQ(facts->not_after, kNow + 24h * 365);
   EXPECT_EQ(facts->names.dns, kNames.dns);
   EXPECT_EQ(facts->names.ip_addresses, kNames.ip_addresses);
