@@ -20,6 +20,8 @@ endforeach()
 
 set_tests_properties(net_test pod_test runtime_test PROPERTIES COST 200)  # they wait more than they work: first
 
+target_link_libraries(pod_test PRIVATE baokeeper_pki)
+
 # Field and golden tests read manifests.
 foreach(module api resources)
   target_sources(${module}_test PRIVATE golden/golden.cpp sim/kube/schema/yaml_reader.cpp)

@@ -163,6 +163,8 @@ class Life(threading.Thread):
             (source_of(mount, self._paths, variables), mount["mountPath"], not mount.get("readOnly"))
             for mount in sorted(spec.get("volumeMounts") or [], key=lambda one: one["mountPath"])
         ]
+        # There is no DNS here, so this file stands in for it, also where the pod has one of its own.
+        mounts = [mount for mount in mounts if mount[1] != "/etc/hosts"]
         mounts.append((self._names, "/etc/hosts", False))
         rules = {**self.pod["spec"].get("securityContext", {}), **spec.get("securityContext", {})}
         user = rules.get("runAsUser", ANY_USER), rules.get("runAsGroup", ANY_USER)

@@ -24,10 +24,10 @@ Target api_server(const std::string& account) {
   return api;
 }
 
-Result<Request> request_for_pod(const std::string& name, const std::string& account) {
+Result<Request> request_for_pods(const std::string& rest, const std::string& account) {
   const auto token = read_file(account + "/token");
   RETURN_IF_ERROR(token);
-  return Request{.path = "/api/v1/namespaces/" + variable("BAO_K8S_NAMESPACE") + "/pods/" + name,
+  return Request{.path = "/api/v1/namespaces/" + variable("BAO_K8S_NAMESPACE") + "/pods" + rest,
                  .headers = "Authorization: Bearer " + *token + "\r\nAccept: application/json\r\n"};
 }
 
@@ -46,7 +46,7 @@ bool knows_own_pod() {
 Result<boost::json::object> read_pod(const std::string& name,
                                      const std::string& account,
                                      const Countdown& time) {
-  const auto request = request_for_pod(name, account);
+  const auto request = request_for_pods("/" + name, account);
   RETURN_IF_ERROR(request);
   const auto answer = get_text(api_server(account), *request, time);
   RETURN_IF_ERROR(answer);
@@ -56,11 +56,28 @@ Result<boost::json::object> read_pod(const std::string& name,
   return body_of(*answer);
 }
 
+std::vector<boost::json::object> list_other_pods(const std::string& selector,
+                                                 const std::string& account,
+                                                 const Countdown& time) {
+  const auto request = request_for_pods("?labelSelector=" + selector, account);
+  const auto answer = request ? get_text(api_server(account), *request, time) : request.error();
+  const boost::json::object list = answer ? body_of(*answer) : boost::json::object();
+  std::vector<boost::json::object> pods;
+  for (const auto& item : json_members::array_at(list, {"items"})) {
+    const auto* pod = item.if_object();
+    if (pod != nullptr &&
+        json_members::text_at(*pod, {"metadata", "name"}) != variable("BAO_K8S_POD_NAME")) {
+      pods.push_back(*pod);
+    }
+  }
+  return pods;
+}
+
 Result<int> patch_pod(const std::string& name,
                       std::string patch,
                       const std::string& account,
                       const Countdown& time) {
-  auto request = request_for_pod(name, account);
+  auto request = request_for_pods("/" + name, account);
   RETURN_IF_ERROR(request);
   request->method = "PATCH";
   request->headers += "Content-Type: application/merge-patch+json\r\n";

@@ -1,5 +1,5 @@
 // What a server's own pod is asked and told through the API server. The pod's account may read and
-// change the pods of its cluster, because OpenBao itself writes labels there.
+// change the pods of its cluster, and no others.
 #pragma once
 
 #include "countdown.hpp"
@@ -11,6 +11,7 @@
 #include <chrono>
 #include <optional>
 #include <string>
+#include <vector>
 
 namespace baokeeper::pod {
 
@@ -21,6 +22,12 @@ bool knows_own_pod();
 Result<boost::json::object> read_pod(const std::string& name,
                                      const std::string& account,
                                      const Countdown& time);
+
+/// The pods of that namespace, without this one; none where nobody answers in time. `selector`: of
+/// labels, encoded for a URL.
+std::vector<boost::json::object> list_other_pods(const std::string& selector,
+                                                 const std::string& account,
+                                                 const Countdown& time);
 
 /// The HTTP status of a merge patch. `name` may end in "/status".
 Result<int> patch_pod(const std::string& name,

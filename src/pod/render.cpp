@@ -109,7 +109,7 @@ std::string pod_address(const RenderOptions& options, const std::string& hostnam
   return address;
 }
 
-Result<Done> write_output(const std::string& path, const std::string& text) {
+Result<Done> write_output(const std::string& path, const std::string& text, mode_t mode = 0640) {
   const auto directory = std::filesystem::path(path).parent_path();
   std::error_code failed;
   // The mount itself may belong to root; only a directory that is made here gets its permissions
@@ -120,7 +120,7 @@ Result<Done> write_output(const std::string& path, const std::string& text) {
   if (failed) {
     return misconfigured("cannot make " + directory.string() + ": " + failed.message());
   }
-  auto file = AtomicFile::create(path, 0640);
+  auto file = AtomicFile::create(path, mode);
   if (!file) {
     return file.error();
   }
@@ -192,7 +192,13 @@ Result<Done> render_all(const RenderOptions& options) {
     facts.address = pod_address(options, facts.hostname);
   }
   const auto rendered = render_configuration(std::move(*text), self_init, facts);
-  return rendered ? write_output(options.output, *rendered) : Result<Done>(rendered.error());
+  RETURN_IF_ERROR(rendered);
+  const auto written = write_output(options.output, *rendered);
+  if (!written || options.hosts_copy.empty()) {
+    return written;
+  }
+  const auto hosts = read_file(options.hosts_file);
+  return write_output(options.hosts_copy, hosts ? *hosts : "127.0.0.1 localhost\n", 0664);
 }
 
 }  // namespace

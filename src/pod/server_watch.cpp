@@ -1,6 +1,7 @@
 #include "server_watch.hpp"
 
 #include "countdown.hpp"
+#include "labels/decide_labels.hpp"
 
 #include <climits>
 
@@ -83,6 +84,7 @@ bool ServerWatch::read_log() {
   }
   unwritten_.assign(buffer.data(), static_cast<std::size_t>(size));
   message_.add(unwritten_);
+  has_hinted_ = has_hinted_ || hints_at_new_role(unwritten_);
   for (const SetupEvent& event : setup_.read(unwritten_)) {
     may_have_audited_ = may_have_audited_ || event.kind == SetupEvent::Kind::Started;
     notes_.note(event);

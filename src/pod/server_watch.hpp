@@ -13,6 +13,7 @@
 
 #include <poll.h>
 #include <string>
+#include <utility>
 
 namespace baokeeper::pod {
 
@@ -33,6 +34,8 @@ class ServerWatch {
   pollfd log_events() const;
   pollfd database_events() const { return {database_.get(), POLLIN, 0}; }
   void work();
+  /// Whether the log has done so since the last call.
+  bool has_hinted_at_new_role() { return std::exchange(has_hinted_, false); }
   const ServerNotes& notes() const { return notes_; }
   /// The server has ended: notes what it did last, and passes on the rest of its log.
   void finish();
@@ -56,6 +59,7 @@ class ServerWatch {
   std::string unwritten_;
   Countdown starting_{kLongestStart};
   bool may_have_audited_ = false;
+  bool has_hinted_ = false;
 };
 
 }  // namespace baokeeper::pod

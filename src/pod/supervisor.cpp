@@ -5,6 +5,7 @@
 #include "countdown.hpp"
 #include "data_volume.hpp"
 #include "descriptor.hpp"
+#include "labels/labeller.hpp"
 #include "own_pod.hpp"
 #include "reload_turn.hpp"
 #include "server_watch.hpp"
@@ -20,6 +21,7 @@
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/pod/survivor.hpp"
 
+#include <algorithm>
 #include <chrono>
 #include <csignal>
 #include <cstdio>
@@ -106,6 +108,7 @@ class Supervisor {
   void restart_if_asked();
   void stop_if_overwritten();
   bool reap();
+  bool awaits_validity();
   bool is_its_turn();
   void settle();
   void tell_of_change();
@@ -116,6 +119,7 @@ class Supervisor {
   DataVolume volume_;
   ServerWatch watch_;
   TrialAfterJoin trial_;
+  Labeller labeller_;
   Descriptor timer_;
   pid_t server_ = 0;
   pid_t watchdog_ = 0;
@@ -125,6 +129,7 @@ class Supervisor {
   bool told_to_end_ = false;
   bool ended_for_trial_ = false;
   bool looked_ = false;  // at the version, since a change was seen
+  bool told_of_early_certificate_ = false;
   std::optional<Countdown> turn_;
   std::optional<Countdown> leaving_;  // the pod is deleted, and clients may still come
 };
@@ -141,11 +146,13 @@ bool Supervisor::start() {
     return false;
   }
   watchdog_ = start_watchdog(options_, server_);
+  labeller_.start(options_);
   return true;
 }
 
 void Supervisor::hand_on(int signal) const {
   ::kill(server_, signal);
+  labeller_.wake();
   if (watchdog_ > 0 && (signal == SIGTERM || signal == SIGINT)) {
     ::kill(watchdog_, SIGTERM);
   }
@@ -224,9 +231,21 @@ bool Supervisor::reap() {
       exit_code_ = WIFSIGNALED(status) ? 128 + WTERMSIG(status) : WEXITSTATUS(status);
     }
     watchdog_ = pid == watchdog_ ? 0 : watchdog_;
+    labeller_.ended(pid);
     volume_.ended(pid, status);
   }
   return ended;
+}
+
+/// Every client would refuse a certificate from an issuer whose clock is ahead.
+bool Supervisor::awaits_validity() {
+  const bool is_early = std::ranges::any_of(options_.watch_files, is_early_certificate);
+  if (is_early && !told_of_early_certificate_) {
+    say("the new certificate is not valid yet by this node's clock, so the server keeps the old "
+        "one");
+  }
+  told_of_early_certificate_ = is_early;
+  return is_early;
 }
 
 /// Where SIGHUP may end the server, the others get the time to come back first.
@@ -255,7 +274,7 @@ void Supervisor::tell_of_change() {
     settle();
     return;
   }
-  if (!is_its_turn()) {
+  if (awaits_validity() || !is_its_turn()) {
     return;  // the next comparison looks again
   }
   // A server that has not set its handler yet reads the new content anyway, but SIGHUP would end
@@ -292,6 +311,9 @@ int Supervisor::run() {
       say(system_error("cannot wait").message);
     }
     watch_.work();
+    if (watch_.has_hinted_at_new_role()) {
+      labeller_.wake();
+    }
     if (glance.over()) {
       volume_.glance();
       is_marked_ = is_marked_ || mark_in_use(options_.data_directory, options_.account);

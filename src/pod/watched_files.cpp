@@ -4,10 +4,20 @@
 
 #include "baokeeper/base/hash.hpp"
 
+#include <openssl/pem.h>
+
 #include <filesystem>
+#include <memory>
 #include <sys/inotify.h>
 
 namespace baokeeper::pod {
+
+bool is_early_certificate(const std::string& file) {
+  const std::unique_ptr<BIO, decltype(&BIO_free)> pem(BIO_new_file(file.c_str(), "r"), BIO_free);
+  const std::unique_ptr<X509, decltype(&X509_free)> certificate(
+      pem ? PEM_read_bio_X509(pem.get(), nullptr, nullptr, nullptr) : nullptr, X509_free);
+  return certificate && X509_cmp_current_time(X509_get0_notBefore(certificate.get())) > 0;
+}
 
 WatchedFiles::WatchedFiles(std::vector<std::string> files) : files_(std::move(files)) {
   if (files_.empty()) {

@@ -11,6 +11,9 @@
 
 namespace baokeeper::pod {
 
+/// Whether the file begins with a certificate in PEM whose validity has not begun.
+bool is_early_certificate(const std::string& file);
+
 class WatchedFiles {
  public:
   explicit WatchedFiles(std::vector<std::string> files);

@@ -41,8 +41,8 @@ inline constexpr std::string_view kLeavingComponent = "leaving";
 inline constexpr std::string_view kUpgradeComponent = "upgrade";
 inline constexpr std::string_view kValidationHookComponent = "validation-hook";
 
-/// Written on pods by OpenBao's own service registration, with the values "true" and "false" (the
-/// version aside).
+/// Written on pods by their program, or by OpenBao in older ones, with the values "true" and
+/// "false" (the version aside).
 inline constexpr std::string_view kActiveLabel = "openbao-active";
 inline constexpr std::string_view kInitializedLabel = "openbao-initialized";
 inline constexpr std::string_view kSealedLabel = "openbao-sealed";
@@ -62,7 +62,7 @@ Object server_labels(std::string_view cluster, std::string_view revision);
 /// The selector of the read replicas' StatefulSet.
 Object read_labels(std::string_view cluster);
 /// True for a label key that a person may not set on pods: ours, the StatefulSet controller's, or
-/// service registration's.
+/// those that tell a server's state.
 bool is_reserved_pod_label(std::string_view key);
 /// "key=value,…" that selects one cluster's objects, those too that have no owner and so no label
 /// `instance` (resources/unowned.hpp).

@@ -24,6 +24,8 @@ struct RenderOptions {
   std::string namespace_file = "/etc/bao/members/namespace";
   std::string hosts_file =
       "/etc/hosts";  // where the kubelet writes the pod's address, should POD_IP be empty
+  /// A copy of hosts_file goes there, to be mounted as the server's own; "" = nowhere.
+  std::string hosts_copy;
   /// After so long, a container that waits for its name ends and reports again. The kubelet may
   /// have forgotten its last end, and restarts it without a pause once it has run for ten minutes.
   std::chrono::milliseconds report_again_after = std::chrono::minutes{11};

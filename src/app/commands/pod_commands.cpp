@@ -33,6 +33,7 @@ void add_render(CLI::App& pod, Chosen& chosen) {
                       options->hold_file,
                       "File that tells the readiness probe when a server that was away "
                       "is back");
+  command->add_option("--hosts-copy", options->hosts_copy, "Copy /etc/hosts to FILE");
   command->add_option("--message-file", options->report, "Where the report goes");
   command->callback([&chosen, options] { chosen = [options] { return pod::render(*options); }; });
 }

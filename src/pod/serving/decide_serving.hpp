@@ -19,6 +19,9 @@ inline constexpr std::chrono::seconds kTimeToFail{8};
 inline constexpr std::chrono::seconds kTimeToFailInDoubt{30};
 /// So much later a leader is killed. The other servers check themselves meanwhile.
 inline constexpr std::chrono::seconds kTimeToConfirm{4};
+/// A server whose own disk has stalled offers to lead only so much later. Shared storage comes back
+/// volume by volume, and the leader's gets as long as if it had stalled alone.
+inline constexpr std::chrono::seconds kTimeAfterOwnStall = kTimeToFail + kTimeToConfirm;
 /// After which a killed leader starts again: an election takes up to 24 s with OpenBao's own
 /// timings.
 inline constexpr std::chrono::seconds kTimeToSitOut{25};

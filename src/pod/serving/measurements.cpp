@@ -204,6 +204,15 @@ std::string measure_role(const Target& server) {
                      json_members::number_at(body, {"raft_applied_index"}));
 }
 
+/// The path is outside the API, so it takes no lock, no quota and no audit entry.
+bool server_answers(Target server, std::string address, std::chrono::milliseconds timeout) {
+  server.host = std::move(address);
+  const auto status = get_status(server, "/baokeeper", Countdown(timeout));
+  // A mesh's proxy answers with 503 for a server that it cannot reach. Malformed: the other server
+  // has other TLS settings.
+  return status ? *status < 500 : status.is(ErrorKind::Malformed);
+}
+
 std::string completed_writes(std::string_view device) {
   const auto table = read_file("/proc/diskstats");
   for (const std::string_view line : lines_of(table ? std::string_view(*table) : "")) {

@@ -39,6 +39,8 @@ std::string measure_seal(const Target& server);
 /// "leader INDEX", "standby INDEX", "sealed", "throttled" by a rate limit quota, or "" of a server
 /// that does not answer.
 std::string measure_role(const Target& server);
+/// Whether another server listens at `address` as `server` does here.
+bool server_answers(Target server, std::string address, std::chrono::milliseconds timeout);
 
 /// How many writes that block device has completed, as text; "" where it has no statistics. It
 /// never blocks.

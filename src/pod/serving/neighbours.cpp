@@ -24,28 +24,25 @@ constexpr int kApiTries = 3;
 constexpr std::chrono::seconds kSilenceIsNews{30};
 constexpr std::chrono::seconds kAfterTheNews{10};
 constexpr std::chrono::seconds kClockSkew{5};
+/// After three greetings without an answer, DNS may know a better address.
+constexpr Elapsed kTimeToDoubt{1900};
 
 Elapsed period_after(Elapsed silence) {
   return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
 }
 
-/// The path is outside the API, so it takes no lock, no quota and no audit entry.
-bool server_answers(Target server, std::string address) {
-  server.host = std::move(address);
-  const auto status = get_status(server, "/baokeeper", Countdown(kKnockTimeout));
-  // A mesh's proxy answers with 503 for a server that it cannot reach. Malformed: the other server
-  // has other TLS settings.
-  return status ? *status < 500 : status.is(ErrorKind::Malformed);
-}
-
-/// For a child process. Gives the pod's address, which DNS may not know yet.
+/// For a child process. Gives the pod's address, which DNS may not know yet, or kFailed while the
+/// API server is away.
 std::string mark_if_lost(const std::string& name,
                          const Neighbourhood& site,
                          const Target& server,
                          const std::string& account) {
   const auto pod = read_pod(name, account, Countdown(kApiTimeout));
+  if (pod.is(ErrorKind::Timeout) || pod.is(ErrorKind::Unreachable)) {
+    return std::string(kFailed);
+  }
   std::string address(pod ? json_members::text_at(*pod, {"status", "podIP"}) : "");
-  if (!address.empty() && is_in_services(*pod) && !server_answers(server, address) &&
+  if (!address.empty() && is_in_services(*pod) && !server_answers(server, address, kKnockTimeout) &&
       !(site.leads && measure_role(server).starts_with("standby"))) {
     // What fails is tried again while the pod stays Ready.
     [[maybe_unused]] const auto status =
@@ -89,9 +86,16 @@ void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
   for (const Member& member : members) {
     if (member.name != own->name && is_of_same_site(member, *own)) {
       contacts_.insert(before.extract(member.name));
-      contacts_.try_emplace(member.name, Contact{member, now, now}).first->second.member = member;
+      const auto [entry, is_new] = contacts_.try_emplace(member.name, Contact{member, now, now});
+      Contact& contact = entry->second;
+      contact.member = member;
+      if (const auto known = earlier_.extract(member.host); is_new && known) {
+        contact.address = known.mapped().address;
+        contact.socket = socket_to_peer(contact.address);
+      }
     }
   }
+  earlier_.clear();
 }
 
 Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
@@ -110,7 +114,11 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
     contact.index = role->starts_with("leader") ? std::stoull(role->substr(role->find(' '))) : 0;
   }
   for (Check* source : {&contact.lookup, &contact.marking}) {
-    const std::string address = source->collect(now).value_or("");
+    const auto result = source->collect(now);
+    if (result && source == &contact.marking) {
+      contact.api_answered = *result != kFailed;
+    }
+    const std::string address = result && *result != kFailed ? *result : "";
     // While its watchdog answers, another address can only be an old one from a cache.
     if (!address.empty() && (address != contact.address || !contact.socket) &&
         contact.heard_at != now) {
@@ -136,7 +144,7 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
   // Datagrams may be blocked, and pods of earlier releases do not answer these.
   if (is_silent && !contact.address.empty()) {
     contact.knock.repeat(now, kBetweenKnocks, [&] {
-      return std::string(server_answers(server_, contact.address) ? kPassed : "");
+      return std::string(server_answers(server_, contact.address, kKnockTimeout) ? kPassed : "");
     });
   }
   // Whatever blocks the datagrams often blocks Raft as well, because both have the same port.
@@ -149,9 +157,10 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
     });
   }
   if (gives_up(site_, heard) && knows_own_pod()) {
-    contact.marking.repeat(now, period_after(heard.unreachable), [&] {
-      return mark_if_lost(heard.name, site_, server_, account_);
-    });
+    // Clients wait for the mark as soon as the API server is back.
+    const Elapsed period = contact.api_answered ? period_after(heard.unreachable) : kBetweenKnocks;
+    contact.marking.repeat(
+        now, period, [&] { return mark_if_lost(heard.name, site_, server_, account_); });
   }
 }
 
@@ -187,6 +196,21 @@ std::string Neighbours::way_to(const Member& member) const {
   const auto contact = contacts_.find(member.name);
   return contact == contacts_.end() || contact->second.address.empty() ? member.host
                                                                        : contact->second.address;
+}
+
+PeerAddresses Neighbours::addresses(Elapsed now) const {
+  PeerAddresses found = earlier_;
+  for (const auto& [name, contact] : contacts_) {
+    // A pod whose container restarts refuses the greeting. So does a stranger that has got the
+    // address, which is why that counts only for a while.
+    const bool restarts =
+        now - contact.refused_at < kTimeToDoubt && now - contact.heard_at < kSilenceIsNews;
+    if (!contact.address.empty()) {
+      found[contact.member.host] = {contact.address,
+                                    now - contact.heard_at < kTimeToDoubt || restarts};
+    }
+  }
+  return found;
 }
 
 std::uint64_t Neighbours::leader_index(Elapsed now) const {

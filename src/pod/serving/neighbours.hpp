@@ -6,6 +6,7 @@
 
 #include "check.hpp"
 #include "decide_neighbours.hpp"
+#include "peer_hosts.hpp"
 #include "server_files.hpp"
 
 #include <map>
@@ -18,8 +19,12 @@ namespace baokeeper::pod {
 class Neighbours {
  public:
   /// `name`: of this pod. `account`: the directory with its token. `server`: its own.
-  Neighbours(std::string name, std::string account, Target server)
-      : account_(std::move(account)), server_(std::move(server)), site_{std::move(name)} {}
+  /// `earlier`: what the container before this one knew.
+  Neighbours(std::string name, std::string account, Target server, PeerAddresses earlier = {})
+      : account_(std::move(account)),
+        server_(std::move(server)),
+        site_{std::move(name)},
+        earlier_(std::move(earlier)) {}
 
   /// Reads the answers, asks again, and acts. It never blocks.
   void tick(const std::vector<Member>& members, bool leads, Elapsed now);
@@ -27,6 +32,7 @@ class Neighbours {
   const Neighbourhood& site() const { return site_; }
   /// Its address where that is known, else its host name.
   std::string way_to(const Member& member) const;
+  PeerAddresses addresses(Elapsed now) const;
   /// What the leader says that it has applied; 0 while no leader answers.
   std::uint64_t leader_index(Elapsed now) const;
   /// Somebody has just stopped answering, so who leads may be about to change.
@@ -41,7 +47,8 @@ class Neighbours {
     Elapsed reached_at{};  // ... or from its server
     Elapsed refused_at{};
     bool passes = false;
-    std::uint64_t index = 0;  // only a leader has one
+    bool api_answered = true;  // when the pod was last to be marked
+    std::uint64_t index = 0;   // only a leader has one
     std::string address{};
     Descriptor socket{};
     Check lookup{}, knock{}, role{}, marking{};
@@ -55,6 +62,7 @@ class Neighbours {
   std::string account_;
   Target server_;
   Neighbourhood site_;
+  PeerAddresses earlier_;                    // until the members are known
   std::map<std::string, Contact> contacts_;  // by name
   Elapsed in_majority_at_{};
   Check isolation_;

@@ -58,6 +58,9 @@ void Readings::collect_place(Place& place, Elapsed now) {
     }
     place.device_writes = std::move(writes);
   }
+  if (std::max(place.check.waiting(now), since(place.failing_since, now)) >= kSuspect) {
+    place.stalled_at = now;
+  }
   const auto result = place.check.collect(now);
   if (!result) {
     return;
@@ -136,6 +139,7 @@ bool Readings::is_suspect(Elapsed now) const {
 }
 
 void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election) {
+  began_ = began_ == Elapsed{} ? now : began_;
   const bool suspect = is_suspect(now);
   const Elapsed period = asked || suspect ? kInTrouble : leads_ ? kAtRestAsLeader : kAtRest;
   for (Place& place : places_) {
@@ -148,7 +152,7 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election)
     }
   }
   const Target& server = config_.server;
-  const Elapsed between_roles = !unsealed_ ? kAtRest : election ? kInTrouble : period;
+  const Elapsed between_roles = !unsealed_ || election ? kInTrouble : period;
   role_check_.repeat(now, between_roles, [&server] { return measure_role(server); });
   if (!unsealed_ || ending) {
     return;
@@ -165,7 +169,9 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election)
   if (doubts_collectors()) {
     collector_check_.repeat(now, period, [this] { return measure_collectors(config_.collectors); });
   }
-  member_check_.repeat(now, period, [this] { return list_members(places_.front().path); });
+  // The pod is Ready within seconds, and has to know the other servers by then.
+  const Elapsed between_lists = now - began_ < kTimeToFailInDoubt ? kInTrouble : period;
+  member_check_.repeat(now, between_lists, [this] { return list_members(places_.front().path); });
   if (config_.has_remote_seal && leads_) {
     const Elapsed between = seal_failures_ > 0 ? kBetweenFailedSealChecks
                             : suspect          ? kAtRest
@@ -195,8 +201,10 @@ ServingState Readings::serving_state(Elapsed now) const {
 }
 
 bool Readings::passes_promptly(Elapsed now) const {
-  const bool places_work = std::ranges::all_of(
-      places_, [now](const Place& place) { return place.passed && place.check.was_prompt(now); });
+  const bool places_work = std::ranges::all_of(places_, [now](const Place& place) {
+    return place.passed && place.check.was_prompt(now) &&
+           !is_within(place.stalled_at, now, kTimeAfterOwnStall);
+  });
   // A forwarded request fails with the leader, and says nothing about its successor.
   return places_work && answers_ && unsealed_ && role_check_.was_prompt(now) &&
          (forwards() ? !doubts_collectors() || reaches_collector_

@@ -25,7 +25,7 @@ class Readings {
   ServingState serving_state(Elapsed now) const;
   /// The server is unsealed, and no check is slow or has failed.
   bool passes(Elapsed now) const { return unsealed_ && answers_ && !is_suspect(now); }
-  /// Every check has just passed, and quickly.
+  /// Every check has just passed, and quickly, and no disk has stalled lately.
   bool passes_promptly(Elapsed now) const;
   /// As the server said when it answered last.
   bool leads() const { return leads_; }
@@ -43,6 +43,7 @@ class Readings {
     Check check{};
     bool passed = false;
     Elapsed failing_since{};
+    Elapsed stalled_at{};  // when a write was last seen to hang or fail
     std::string device{};
     std::string device_writes{};
     Elapsed device_wrote_at{};
@@ -61,6 +62,7 @@ class Readings {
   std::uint64_t index_ = 0;
   bool has_applied_ = false;
   bool knows_index_ = false;  // from the last answer
+  Elapsed began_{};
   Elapsed applied_at_{};
   Elapsed followed_at_{};  // when the index last moved, or was not known to be behind
   bool request_passed_ = false;

@@ -84,6 +84,9 @@ WatchedConfig read_watched_config(std::string_view config) {
       if (word == "audit" && value != "file") {
         found.network_devices.emplace_back(quoted_part(line, 1));
       }
+      if (word == "cluster_name") {
+        found.cluster = value;
+      }
       found.has_remote_seal |= word == "seal" && value != "static";
       found.forwards_reads |= word == "disable_standby_reads" && line.ends_with("= true");
     } else if (block.starts_with("listener ") && listeners == 1 && word == "tls_cert_file") {

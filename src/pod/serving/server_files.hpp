@@ -18,6 +18,7 @@ struct AuditFile {
 };
 
 struct WatchedConfig {
+  std::string cluster;
   Target server;  // over the loopback address
   std::vector<AuditFile> audit_files;
   std::vector<std::string> network_devices;  // of audit, by their paths in sys/audit

@@ -3,7 +3,9 @@
 #include "../atomic_file.hpp"
 #include "../hold.hpp"
 #include "../server_notes.hpp"
+#include "measurements.hpp"
 #include "neighbours.hpp"
+#include "peer_hosts.hpp"
 #include "peers.hpp"
 #include "readings.hpp"
 
@@ -12,6 +14,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
+#include <fstream>
 #include <sys/prctl.h>
 
 namespace baokeeper::pod {
@@ -35,6 +38,11 @@ bool got_sigterm() {
   return ::sigtimedwait(&wanted, nullptr, &no_time) == SIGTERM;
 }
 
+PeerAddresses peers_in_file(const std::string& hosts_file) {
+  const auto hosts = read_file(hosts_file);
+  return hosts ? peers_in_hosts(*hosts) : PeerAddresses();
+}
+
 class Watchdog {
  public:
   Watchdog(const SupervisorOptions& options,
@@ -46,7 +54,9 @@ class Watchdog {
         name_(std::move(name)),
         notes_(options.notes_directory),
         readings_(config, options.data_directory, name_),
-        neighbours_(name_, options.account, config.server) {}
+        hosts_file_(hosts_beside(config_file_of(options.command))),
+        in_hosts_(peers_in_file(hosts_file_)),
+        neighbours_(name_, options.account, config.server, in_hosts_) {}
 
   [[noreturn]] void run();
 
@@ -64,12 +74,16 @@ class Watchdog {
   std::string ask_about_kill(Elapsed now);
   void kill_leader(const std::string& cause, Elapsed now);
   void note(const Findings& found, Elapsed now);
+  void write_hosts(Elapsed now);
 
   const SupervisorOptions& options_;
   pid_t server_;
   std::string name_;
   ServerNotes notes_;
   Readings readings_;
+  std::string hosts_file_;
+  PeerAddresses in_hosts_;
+  Check hosts_writing_;
   Neighbours neighbours_;
   PeerPort port_;
   Check peer_check_;
@@ -155,6 +169,23 @@ void Watchdog::note(const Findings& found, Elapsed now) {
   });
 }
 
+void Watchdog::write_hosts(Elapsed now) {
+  if (hosts_writing_.collect(now) == kFailed) {
+    in_hosts_.clear();
+  }
+  const PeerAddresses peers = neighbours_.addresses(now);
+  if (hosts_writing_.waiting(now) > Elapsed{} || peers == in_hosts_) {
+    return;
+  }
+  in_hosts_ = peers;
+  hosts_writing_.repeat(now, {}, [this] {
+    const auto before = read_file(hosts_file_);
+    std::fstream file(hosts_file_, std::ios::in | std::ios::out);
+    const bool done = before && file << hosts_with_peers(*before, in_hosts_) << std::flush;
+    return std::string(done ? kPassed : kFailed);
+  });
+}
+
 void Watchdog::tick(Elapsed now) {
   ending_ = got_sigterm() || ending_;
   readings_.collect(now, neighbours_.leader_index(now));
@@ -163,6 +194,7 @@ void Watchdog::tick(Elapsed now) {
   state.ending = ending_;
   const auto fault = find_fault(state);
   neighbours_.tick(readings_.members(), readings_.leads() && !ending_, now);
+  write_hosts(now);
   readings_.start_checks(
       now, asked_at_ && now - *asked_at_ < kTimeToConfirm, ending_, neighbours_.expects_election());
   std::string text = fault ? fault->cause : "";

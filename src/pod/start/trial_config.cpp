@@ -28,8 +28,7 @@ std::string trial_config(std::string_view config) {
   std::string_view block;  // the first line of the outermost one
   for (const std::string_view line : lines_of(config)) {
     block = line.starts_with(' ') || line == "}" ? block : line;
-    if (block.starts_with("listener ") || block.starts_with("service_registration ") ||
-        block.starts_with("disable_standby_reads ") ||
+    if (block.starts_with("listener ") || block.starts_with("disable_standby_reads ") ||
         (block.starts_with("storage ") && line.starts_with("  performance_multiplier "))) {
       continue;
     }

@@ -1,6 +1,6 @@
-// The order of blocks and keys is that of the API's older operator, so that a cluster that changes
-// hands keeps its file (and its hash) where the real server accepts it. Optional members that are
-// not set are left out.
+// Optional members that are not set are left out. There is no service_registration, because a
+// server with it cannot start or lead while the API server is away. The pod's program writes the
+// labels.
 
 #include "baokeeper/resources/server_config.hpp"
 
@@ -262,8 +262,6 @@ HclWriter written(const api::Cluster& cluster,
   write_more_listeners(hcl, cluster);
   write_seal(hcl, cluster, seal_key_id, seal_credentials);
   write_storage(hcl, cluster, release);
-  hcl.begin("service_registration", {"kubernetes"});
-  hcl.end();
   write_configuration(hcl, cluster);
   write_plugin_defaults(hcl, cluster, release.version);
   write_audit(hcl, cluster);

@@ -32,6 +32,8 @@ constexpr std::string_view kSelfInit = "/etc/bao/config-init/config.hcl";
 constexpr std::string_view kMembers = "/etc/bao/members";
 constexpr std::string_view kHoldFile = "/utils/hold";
 constexpr std::string_view kRendered = "/etc/bao/rendered-config/config.hcl";
+/// Beside it. The pod's program adds the other servers, so that an election needs no DNS.
+constexpr std::string_view kHostsFile = "hosts";
 
 Object mount(std::string_view name, std::string_view path, bool read_only = false) {
   Object made{{"name", name}, {"mountPath", path}};
@@ -130,6 +132,9 @@ kube::json::array server_mounts(const api::Cluster& cluster) {
       mount("data", "/bao/data"),
       mount("tmp", "/tmp"),
       mount("kube-api-access", "/var/run/secrets/kubernetes.io/serviceaccount", true)};
+  Object hosts = mount("config-rendered", "/etc/hosts", true);
+  hosts["subPath"] = kHostsFile;
+  mounts.push_back(std::move(hosts));
   if (cluster.tls_enabled()) {
     mounts.push_back(mount("tls", "/etc/bao/tls", true));
   }
@@ -194,6 +199,7 @@ Object render_container(const Inputs& inputs) {
                                 "--copy-to=" + std::string(kProgram),
                                 "--template=" + std::string(kTemplate),
                                 "--output=" + std::string(kRendered),
+                                "--hosts-copy=/etc/bao/rendered-config/" + std::string(kHostsFile),
                                 "--data-dir=/bao/data"};
   if (!inputs.read_replicas) {  // a server without a vote may start on an empty volume at any time
     args.push_back("--members=" + std::string(kMembers) + "/" + std::string(api::kMembersKey));

@@ -182,6 +182,13 @@ void place_server(Object& pod, const Inputs& inputs) {
   for (const auto& member : node_placement(inputs.cluster)) {
     pod[member.key()] = member.value();
   }
+  // The node may be well, and only Kubernetes unable to hear it. An eviction would then restart a
+  // server that serves. If the node is dead, it would free neither the pod's name nor its volume.
+  // The first toleration of a taint counts, so one in spec prevails.
+  array tolerations = kube::array_at(pod, {"tolerations"});
+  tolerations.push_back(Object{
+      {"key", "node.kubernetes.io/unreachable"}, {"operator", "Exists"}, {"effect", "NoExecute"}});
+  pod["tolerations"] = std::move(tolerations);
   pod["affinity"] = server_affinity(inputs, scheduling);
   pod["topologySpreadConstraints"] = spread_constraints(inputs, scheduling);
   if (const auto name = text_at(scheduling, schema::kScheduling.priorityClassName); !name.empty()) {

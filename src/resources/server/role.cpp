@@ -32,8 +32,8 @@ kube::json::array own_pods(const Inputs& inputs) {
 
 }  // namespace
 
-/// Servers find each other among the pods and write their state on their own pod's labels. The
-/// leader takes the pod of a lost server out of the Services (base/lost_pod.hpp); that rule is the
+/// New servers find the others among the pods, and each pod writes its own labels. The leader's
+/// takes the pod of a lost server out of the Services (base/lost_pod.hpp); that rule is the
 /// last, and is left out where the operator may not grant it.
 Object role(const Inputs& inputs) {
   Object object = new_object(kube::kRoles, inputs.cluster, api::role_name(inputs.cluster));

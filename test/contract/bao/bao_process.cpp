@@ -1,5 +1,6 @@
 #include "bao_process.hpp"
 
+#include <algorithm>
 #include <csignal>
 #include <fcntl.h>
 #include <sys/prctl.h>
@@ -15,19 +16,18 @@ int code_of(int status) {
 
 }  // namespace
 
-void BaoProcess::start(const std::string& binary,
-                       const std::string& config,
-                       const std::string& log) {
+void BaoProcess::start(std::vector<std::string> command, const std::string& log) {
   stop();
   exit_code_.reset();
-  const auto argument = "-config=" + config;
+  std::vector<char*> arguments(command.size() + 1);
+  std::ranges::transform(command, arguments.begin(), [](std::string& word) { return word.data(); });
   const int output = ::open(log.c_str(), O_CREAT | O_WRONLY | O_APPEND | O_CLOEXEC, 0600);
   pid_ = ::fork();
   if (pid_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     ::dup2(output, STDOUT_FILENO);
     ::dup2(output, STDERR_FILENO);
-    ::execl(binary.c_str(), binary.c_str(), "server", argument.c_str(), nullptr);
+    ::execvp(arguments.front(), arguments.data());
     ::_exit(127);
   }
   ::close(output);

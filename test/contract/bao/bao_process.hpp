@@ -5,6 +5,7 @@
 #include <optional>
 #include <string>
 #include <sys/types.h>
+#include <vector>
 
 namespace baokeeper::contract {
 
@@ -15,8 +16,8 @@ class BaoProcess {
   BaoProcess& operator=(const BaoProcess&) = delete;
   ~BaoProcess() { stop(); }
 
-  /// Starts `binary server -config=config`, its output appended to `log`. REQUIRES: not running
-  void start(const std::string& binary, const std::string& config, const std::string& log);
+  /// Starts `command`, its output appended to `log`. REQUIRES: not running
+  void start(std::vector<std::string> command, const std::string& log);
   /// Sends a signal to the process, if it runs.
   void signal(int number);
   /// The exit code once it has ended (128 + n after signal n), nothing while it runs or before the

@@ -1,6 +1,7 @@
 // Real `bao` servers on loopback addresses, with TLS, a static seal and Raft in a temporary
 // directory.
 #include "bao_process.hpp"
+#include "unit/pod/scripted_server.hpp"
 #include "world.hpp"
 
 #include "baokeeper/async/task_group.hpp"
@@ -101,12 +102,15 @@ class RealWorld final : public World {
     write(path("previous", server, "key"), options.previous_key);
     fs::create_directories(path("data", server, ""));
     const auto binary = options.version.empty() ? binary_ : binary_of(options.version);
-    process(server).start(binary.string(), config.string(), path("server", server, "log").string());
+    auto command = options.in_pod ? as_in_pod(server) : std::vector<std::string>();
+    command.insert(command.end(), {binary.string(), "server", "-config=" + config.string()});
+    process(server).start(std::move(command), path("server", server, "log").string());
   }
   void terminate(int server) override { process(server).signal(SIGTERM); }
   void kill(int server) override { process(server).stop(); }
   void hangup(int server) override { process(server).signal(SIGHUP); }
   void renew_certificates() override { issue_certificates(); }
+  void lose_kubernetes() override { kubernetes_.reset(); }
   void wipe(int server) override { fs::remove_all(path("data", server, "")); }
   std::optional<int> exit_code(int server) override { return process(server).exit_code(); }
 
@@ -146,6 +150,39 @@ class RealWorld final : public World {
     return directory_ /
            fmt::format("{}-{}{}{}", name, server, extension.empty() ? "" : ".", extension);
   }
+  /// The start of a command. OpenBao reads its account only from where a pod has it.
+  std::vector<std::string> as_in_pod(int server) {
+    const fs::path account = directory_ / "account";
+    if (fs::create_directory(account)) {
+      const auto pair =
+          pki::self_signed_certificate({{}, {"127.0.0.1"}}, "api", clock_.wall_now()).value();
+      write(account / "ca.crt", pair.certificate_pem);
+      write(account / "token", "t");
+      write(directory_ / "api.key", pair.key_pem.reveal());
+      kubernetes_ = std::make_unique<pod::ScriptedServer>(
+          std::deque<std::string>{
+              "HTTP/1.1 200 OK\r\nConnection: close\r\n\r\n{\"metadata\":{\"labels\":{}}}"},
+          account / "ca.crt",
+          directory_ / "api.key");
+      kubernetes_port_ = kubernetes_->url().substr(kubernetes_->url().rfind(':') + 1);
+    }
+    return {"env",
+            "KUBERNETES_SERVICE_HOST=127.0.0.1",
+            "KUBERNETES_SERVICE_PORT=" + kubernetes_port_,
+            "KUBECONFIG=/nonexistent",
+            "BAO_K8S_NAMESPACE=a",
+            fmt::format("BAO_K8S_POD_NAME=c-{}", server),
+            "bwrap",
+            "--die-with-parent",
+            "--dev-bind",
+            "/",
+            "/",
+            "--tmpfs",
+            "/run",
+            "--ro-bind",
+            account,
+            "/run/secrets/kubernetes.io/serviceaccount"};
+  }
   int servers() const { return static_cast<int>(processes_.size()); }
   BaoProcess& process(int server) { return processes_[static_cast<std::size_t>(server)]; }
 
@@ -167,6 +204,8 @@ class RealWorld final : public World {
   std::vector<BaoProcess> processes_;
   int port_;
   fs::path directory_;
+  std::unique_ptr<pod::ScriptedServer> kubernetes_;
+  std::string kubernetes_port_;
   std::shared_ptr<const std::string> ca_pem_;
   async::RealClock clock_{context_};
   net::HttpClient http_{context_, clock_, bao::http_limits()};

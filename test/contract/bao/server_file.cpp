@@ -17,6 +17,9 @@ std::string ServerFile::text() const {
         port,
         directory);
   }
+  if (options.joins_by_kubernetes) {
+    join += "  retry_join {\n    auto_join = \"provider=k8s namespace=a\"\n  }\n";
+  }
   std::string previous;
   if (!options.previous_key.empty()) {
     previous =

@@ -57,6 +57,7 @@ class SimulatedWorld final : public World {
   void renew_certificates() override {
     ca_pem_ = std::make_shared<const std::string>(*ca_pem_ + ", renewed");
   }
+  void lose_kubernetes() override { fleet_.lose_kubernetes(true); }
   void wipe(int server) override { *data_[static_cast<std::size_t>(server)] = {}; }
   std::optional<int> exit_code(int server) override {
     const auto* found = fleet_.find(key(server));

@@ -28,7 +28,9 @@ struct StartOptions {
   std::string seal_key_id = "k1";
   std::string previous_key = {};  // "" = none is configured
   std::string previous_key_id = {};
-  bool by_people = false;  // no seal: people open it with their unseal keys
+  bool by_people = false;            // no seal: people open it with their unseal keys
+  bool in_pod = false;               // it has an account, and the address of an API server
+  bool joins_by_kubernetes = false;  // retry_join with auto_join, as the operator writes it
 };
 
 class World {
@@ -52,6 +54,8 @@ class World {
   virtual void renew_certificates() = 0;
   /// Empties the data directory. REQUIRES: the server does not run
   virtual void wipe(int server) = 0;
+  /// The API server refuses connections from now on.
+  virtual void lose_kubernetes() = 0;
   /// Nothing while the server runs.
   virtual std::optional<int> exit_code(int server) = 0;
 

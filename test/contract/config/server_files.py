@@ -1,8 +1,7 @@
 """Golden configuration files made startable: placeholders filled in, paths in a scratch directory,
 free ports on 127.0.0.1.
 
-Nothing else is changed, except that the Kubernetes service registration is taken out: outside
-Kubernetes no server starts with it.
+Nothing else is changed.
 """
 
 import pathlib
@@ -25,7 +24,6 @@ class ServerFile:
         self.ports = {}
         self.tls = "tls_cert_file" in text
         text = text.replace("$${HOSTNAME}", "demo-0").replace("$${POD_IP}", "127.0.0.1")
-        text = re.sub(r'service_registration "kubernetes" {\n}\n', "", text)
         text = text.replace("demo-0.demo.team.svc", "127.0.0.1")
         text = re.sub(r"\[::\]:(\d+)|127\.0\.0\.1:(820[01])", self._port, text)
         # Before any path in the scratch directory, which may itself be in /tmp.

@@ -42,8 +42,6 @@ storage "raft" {
     leader_client_key_file  = "/etc/bao/tls/tls.key"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads           = true
 log_level                       = "info"
 log_format                      = "json"

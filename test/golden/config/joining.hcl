@@ -30,6 +30,4 @@ storage "raft" {
     leader_client_key_file  = "/etc/bao/tls/tls.key"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true

@@ -29,8 +29,6 @@ storage "raft" {
     leader_client_key_file  = "/etc/bao/tls/tls.key"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true
 log_level             = "debug"
 log_format            = "json"

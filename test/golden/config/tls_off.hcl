@@ -24,6 +24,4 @@ storage "raft" {
     auto_join_scheme = "http"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true

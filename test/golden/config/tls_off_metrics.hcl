@@ -32,8 +32,6 @@ storage "raft" {
     auto_join_scheme = "http"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true
 telemetry {
   disable_hostname          = true

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from dev.sandbox import API_ADDRESS, world
 from dev.stage import STATE
-from dev.stage.clients import api
+from dev.stage.clients import api, elections
 from dev.stage.clients.writer import Writer
 from dev.stage.services import sandbox
 from dev.stage.waiting import stays, until
@@ -28,6 +28,17 @@ class ReleasedCluster(LiveStory):
     def public_selector(self) -> dict[str, str]:
         return api.get("Service", self.namespace, "vault-public")["spec"]["selector"]
 
+    def expect_label_to_follow_an_election(self) -> None:
+        known = elections.Known(self.vault)
+        former = until("a leader", known.leader)
+        elections.steps_down(known, former)
+
+        def labelled() -> set[str]:
+            return {pod["metadata"]["name"] for pod in api.items("Pod", self.namespace, "openbao-active=true")}
+
+        until("the label to follow", lambda: labelled() == {known.leader()} != {former}, last=labelled)
+        self.assertNotIn("ActiveLabelCorrected", str(self.vault.events()))
+
     def test_it_goes_on_until_a_person_restarts_it(self) -> None:
         self.create_under_the_released_operator()
         before = self.vault.identities()
@@ -37,11 +48,14 @@ class ReleasedCluster(LiveStory):
             stays("every server to run on", lambda: self.vault.identities() == before, 30)
             self.assertNotIn(FORWARDS, self.public_selector())
             self.assertEqual(self.vault.condition("Ready")["status"], "True")
+            self.expect_label_to_follow_an_election()
 
             self.vault.change(runtime={"restartAt": "2027-01-15T08:00:00Z"})
             until("the Service to leave the read replica out", lambda: FORWARDS in self.public_selector(), 300)
             self.vault.wait_condition("Restarting", "Idle", "False", 300)
             self.vault.wait_running()
+        self.expect_label_to_follow_an_election()
+        self.assertNotIn("service_registration", self.vault.config())
         self.assertIn("disable_standby_reads", self.vault.config())
         self.assertEqual(writer.lost(), [])
 

@@ -72,6 +72,8 @@ Server& Fleet::start(ServerSpec spec) {
   server.exit_message.clear();
   server.setup_failures = &setup_failures_;
   server.link_is_cut = &link_is_cut_;
+  server.lacks_kubernetes = lacks_kubernetes_;
+  awaiting_kubernetes_.erase(server.spec.key);
   server.error_as_leader.clear();
   server.stale_cache = false;
   std::erase_if(directories_, [](const auto& directory) { return directory.expired(); });
@@ -134,6 +136,10 @@ void Fleet::later(Server& server, async::Duration delay, Step step) {
 }
 
 void Fleet::listen(Server& server) {
+  if (server.waits_for_kubernetes()) {
+    awaiting_kubernetes_.insert(server.spec.key);
+    return;
+  }
   server.process = Server::Process::Serving;
   auto& data = server.data();
   if (data.self_init_failed && opens_after_failure(server.spec.version)) {
@@ -252,6 +258,18 @@ void Fleet::cut_link(bool cut) {
   network_changed();
 }
 
+void Fleet::lose_kubernetes(bool lost) {
+  lacks_kubernetes_ = lost;
+  for (const auto& [key, server] : servers_) {
+    server->lacks_kubernetes = lost;
+  }
+  for (const auto& key : std::exchange(awaiting_kubernetes_, {})) {
+    later(*find(key), kJoinDelay, &Fleet::listen);
+  }
+  network_changed();
+  tell_everybody();
+}
+
 void Fleet::isolate(const std::string& key, std::string node) {
   if (auto* server = find(key)) {
     server->island = std::move(node);
@@ -293,7 +311,7 @@ Server* Fleet::join_target(Server& server) {
   for (const auto& target : server.config.retry_join) {
     if (!target.leader_api_addr.empty()) {
       addresses.push_back(host_of(target.leader_api_addr));
-    } else if (server.spec.discover) {
+    } else if (server.spec.discover && !server.lacks_kubernetes) {
       std::ranges::copy(server.spec.discover(target.auto_join), std::back_inserter(addresses));
     }
   }

@@ -92,6 +92,8 @@ class Fleet {
   void cut_link(bool cut);
   /// It reaches only the servers of that node from now on; "" = everybody again.
   void isolate(const std::string& key, std::string node);
+  /// No server gets an answer from the API server from now on, or each does again.
+  void lose_kubernetes(bool lost);
   bool is_link_cut() const { return link_is_cut_; }
   /// A new token of the root policy, stored in the group.
   std::string root_token(RaftGroup& group, Index index);
@@ -137,6 +139,8 @@ class Fleet {
   Monitor monitor_;
   bool refuses_keys_ = false;
   bool link_is_cut_ = false;
+  bool lacks_kubernetes_ = false;
+  std::set<std::string> awaiting_kubernetes_;  // at their start
   std::map<std::string, std::unique_ptr<Server>> servers_;
   std::vector<std::shared_ptr<RaftGroup>> groups_;
   std::vector<std::weak_ptr<DataDirectory>> directories_;

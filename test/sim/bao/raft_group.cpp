@@ -374,7 +374,9 @@ void RaftGroup::elect() {
     });
     return;
   }
-  activate(*winner);
+  if (!winner->waits_for_kubernetes()) {  // otherwise it holds Raft's lead, and nobody is active
+    activate(*winner);
+  }
 }
 
 void RaftGroup::activate(Server& winner) {

@@ -44,6 +44,8 @@ struct Server {
   ServerConfig config;
   Hang hang = Hang::None;
   bool hangs_at_collector = false;  // no check of a file shows that, so its pod needs longer
+  async::TimePoint hung_until{};    // as its pod has seen
+  bool lacks_kubernetes = false;    // it gets no answer from the API server
   Process process = Process::Exited;
   unsigned incarnation = 0;  // counts starts; an event of an earlier one is void
   bool unsealed = false;
@@ -89,6 +91,8 @@ struct Server {
     return island == other.island &&
            (link_is_cut == nullptr || !*link_is_cut || spec.cluster == other.spec.cluster);
   }
+  /// It neither unseals nor becomes active then. A real one gives up after some minutes.
+  bool waits_for_kubernetes() const { return config.service_registration && lacks_kubernetes; }
   /// Whether it takes part in Raft.
   bool participates() const { return serving() && unsealed; }
 };

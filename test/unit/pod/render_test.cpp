@@ -90,6 +90,13 @@ TEST_F(RenderTest, WritesTheConfiguration) {
   umask(0022);
 }
 
+TEST_F(RenderTest, CopiesTheHostsFileForTheServer) {
+  write("hosts", "10.0.0.7 c-0\n");
+  options.hosts_copy = path("rendered/hosts");
+  EXPECT_EQ(render(options), 0);
+  EXPECT_EQ(read("rendered/hosts"), "10.0.0.7 c-0\n");
+}
+
 TEST_F(RenderTest, ReportsTheVolumeAndTheConfiguration) {
   options.report = path("report");
   EXPECT_EQ(render(options), 0);

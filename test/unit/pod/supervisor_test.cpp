@@ -3,8 +3,11 @@
 #include "baokeeper/pod/supervisor.hpp"
 
 #include "../../../src/pod/reload_turn.hpp"
+#include "../../../src/pod/server_notes.hpp"
 #include "unit/pod/forked.hpp"
 #include "unit/pod/own_pod_test.hpp"
+
+#include "baokeeper/pki/issue.hpp"
 
 #include <dirent.h>
 #include <memory>
@@ -199,6 +202,20 @@ TEST_F(SupervisorTest, TellsOfANewCertificateOnceAndOnlyOfNewContent) {
   write("tls.crt", "two");
   std::this_thread::sleep_for(std::chrono::milliseconds{200});
   EXPECT_EQ(count("reloaded"), 1);
+}
+
+TEST_F(SupervisorTest, KeepsACertificateFromTheServerUntilItIsValid) {
+  const auto issued_at = [](std::chrono::days ahead) {
+    return pki::generate_ca("c", time_of_day() + ahead).value().certificate_pem;
+  };
+  write("tls.crt", "one");
+  Forked server = watching(kReloads);
+  ASSERT_TRUE(says("up"));
+  write("tls.crt", issued_at(std::chrono::days{40}));
+  EXPECT_TRUE(says("is not valid yet"));
+  EXPECT_EQ(count("told by SIGHUP"), 0);
+  write("tls.crt", issued_at(std::chrono::days{2}));
+  EXPECT_TRUE(says("reloaded")) << "an issuer whose clock is two days ahead does no harm";
 }
 
 TEST_F(SupervisorTest, SeesAProjectedVolumeSwap) {

@@ -20,8 +20,6 @@ storage "raft" {
   path                   = "/bao/data"
   performance_multiplier = 1
 }
-service_registration "kubernetes" {
-}
 log_level = "info"
 audit "file" "log" {
   options {
@@ -51,7 +49,7 @@ TEST(TrialConfig, KeepsWhatTheSetupReadsAndNothingThatOthersReach) {
   EXPECT_THAT(trial, HasSubstr("multiplier = 10\n  path                   = \"/bao/data\"\n}\n"));
   EXPECT_THAT(trial, HasSubstr(std::string(kRest.substr(kRest.find("log_level")))));
   EXPECT_THAT(trial, HasSubstr("address         = \"127.0.0.1:8199\""));
-  for (const char* gone : {"[::]", "metrics_only", "service_registration", "standby_reads"}) {
+  for (const char* gone : {"[::]", "metrics_only", "standby_reads"}) {
     EXPECT_THAT(trial, Not(HasSubstr(gone)));
   }
 }

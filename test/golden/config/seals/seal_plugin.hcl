@@ -31,8 +31,6 @@ storage "raft" {
     leader_client_key_file  = "/etc/bao/tls/tls.key"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true
 plugin_auto_download  = true
 plugin "kms" "fortress" {

@@ -39,8 +39,6 @@ storage "raft" {
     leader_client_key_file  = "/etc/bao/tls/tls.key"
   }
 }
-service_registration "kubernetes" {
-}
 disable_standby_reads = true
 telemetry {
   disable_hostname          = true

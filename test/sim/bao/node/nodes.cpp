@@ -64,9 +64,13 @@ std::string Nodes::add(const std::string& zone) {
 }
 
 void Nodes::cut_off(const std::string& node) {
+  workers_.at(node).cut_off = link_of(node).down = true;
+  go_unheard(node);
+}
+
+void Nodes::go_unheard(const std::string& node) {
   Worker& worker = workers_.at(node);
   worker.silent_since = worker.silent_since.value_or(server_.clock().now());
-  link_of(node).down = true;
   kubelet_.node_changed(node);
   enqueue(node_ref(node));
 }
@@ -240,7 +244,7 @@ void Nodes::tend_silent(const std::string& node, const kube::Object& pod) {
 
 bool Nodes::is_missed_by_leader(const std::string& node, const kube::Object& pod) {
   const Server* server = fleet_.find(kube::key_of(pod).text());
-  if (server == nullptr || !server->data().group || kubelet_.earlier_release) {
+  if (server == nullptr || !server->data().group || kubelet_.earlier_release || !is_cut_off(node)) {
     return false;
   }
   const RaftGroup& group = *server->data().group;

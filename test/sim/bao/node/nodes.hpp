@@ -43,11 +43,13 @@ class Nodes final : public Controller {
 
   /// Its packets vanish, and its programs run on.
   void cut_off(const std::string& node);
-  /// The same, and its programs end.
+  /// Only its kubelet does not reach the API server.
+  void go_unheard(const std::string& node);
+  /// As cut_off(), and its programs end.
   void power_off(const std::string& node);
   /// Cordons it, and evicts its pods as soon as their budgets allow.
   void drain(const std::string& node);
-  /// Undoes any of these three.
+  /// Undoes any of these.
   void bring_back(const std::string& node);
   /// Only cordons it; bring_back() undoes that too.
   void cordon(const std::string& node);
@@ -59,6 +61,7 @@ class Nodes final : public Controller {
   /// Whether the change that the store reports right now is its own.
   bool is_acting() const { return acting_; }
   bool is_silent(const std::string& node) const;
+  bool is_cut_off(const std::string& node) const { return has(node) && workers_.at(node).cut_off; }
   bool is_off(const std::string& node) const { return has(node) && workers_.at(node).off; }
   /// The pods that its drain still waits for.
   std::vector<std::string> undrained(const std::string& node) const;
@@ -72,6 +75,7 @@ class Nodes final : public Controller {
   struct Worker {
     std::string zone;
     bool off = false;
+    bool cut_off = false;
     bool cordoned = false;
     bool tainted = false;
     bool reserved = false;

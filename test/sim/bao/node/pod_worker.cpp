@@ -87,7 +87,7 @@ void PodWorker::node_changed() {
     powered_off_ = true;
     kubelet_.fleet_.kill(key());
   }
-  kubelet_.fleet_.isolate(key(), is_silent() ? node_ : "");
+  kubelet_.fleet_.isolate(key(), kubelet_.nodes->is_cut_off(node_) ? node_ : "");
   if (!is_silent()) {
     pod_ = std::exchange(unheard_, std::nullopt).value_or(pod_);
     gone_ = gone_ || unheard_gone_;
@@ -105,6 +105,14 @@ bool PodWorker::is_silent() const {
 
 async::Task<void> PodWorker::await_node() {
   while (is_silent() && !gone_) {
+    woken_ = false;
+    co_await wait_until(async::TimePoint::max());
+  }
+}
+
+// A kubelet restarts containers without the API server.
+async::Task<void> PodWorker::await_power() {
+  while (is_silent() && kubelet_.nodes->is_cut_off(node_) && !gone_) {
     woken_ = false;
     co_await wait_until(async::TimePoint::max());
   }
@@ -302,7 +310,7 @@ async::Task<void> PodWorker::serve() {
     }
     co_await await_turn();
     co_await pause(watchdog_.sits_out_until - kubelet_.clock_.now());
-    co_await await_node();
+    co_await await_power();
     if (stopping() || wanted_image() != image) {
       continue;
     }
@@ -333,7 +341,7 @@ async::Task<std::string> PodWorker::pull() {
     co_await publish();
     co_await pause(*duration);
   }
-  co_await await_node();
+  co_await await_power();
   kubelet_.images_.pulled(node_, image);
   co_return stopping() || wanted_image() != image ? "" : image;
 }
@@ -419,7 +427,8 @@ async::Task<void> PodWorker::attend(Server& server) {
       continue;
     }
     auto next = std::min(next_look, fills ? std::min(full_at, probe(server)) : probe(server));
-    co_await publish_labels(server);
+    const auto next_label = co_await publish_labels(server);
+    next = std::min(next, next_label);
     co_await publish_report(server);
     co_await publish();
     next = kill_at ? std::min(next, *kill_at) : next;
@@ -511,7 +520,7 @@ void PodWorker::record_exit(const Server& server) {
   container.waiting_message.clear();
   ++container.restart_count;
   out_of_memory_ = false;
-  labels_.clear();
+  labeller_ = {};
   reported_ = reported_.empty() ? "" : "of an earlier container";
 }
 
@@ -664,28 +673,45 @@ async::Task<void> PodWorker::publish() {
   }
 }
 
-// The server itself writes these; a server that was killed leaves the last ones behind.
-async::Task<void> PodWorker::publish_labels(const Server& server) {
-  const auto status = Fleet::health_status(server);
-  if (!server.config.service_registration || status == 0 || gone_ || is_silent()) {
-    co_return;
+// A server that was killed leaves the last ones behind.
+async::Task<async::TimePoint> PodWorker::publish_labels(const Server& server) {
+  const auto labels = labeller_.due(server, kubelet_.clock_.now());
+  if (labels && !gone_ && (is_silent() || server.lacks_kubernetes)) {
+    labeller_.failed();
+  } else if (labels && !gone_) {
+    if (!server.config.service_registration && pod::LabelPlan::leads(*labels)) {
+      co_await unlabel_dead_leaders(server);
+    }
+    const bool is_written = co_await write_labels(ref(), *labels);
+    is_written ? labeller_.written(*labels, kubelet_.clock_.now()) : labeller_.failed();
   }
-  const auto text = [](bool value) { return value ? "true" : "false"; };
-  kube::Object labels{{"openbao-active", text(status == 200)},
-                      {"openbao-initialized", text(status != 501)},
-                      {"openbao-sealed", text(!server.unsealed)},
-                      {"openbao-perf-standby", "false"},
-                      {"openbao-version", server.spec.version}};
-  if (labels == labels_) {
-    co_return;
+  co_return labeller_.next_look(kubelet_.clock_.now());
+}
+
+async::Task<void> PodWorker::unlabel_dead_leaders(const Server& leader) {
+  std::vector<kube::Ref> dead;
+  for (const Server* other : kubelet_.fleet_.servers(leader.spec.cluster)) {
+    const auto worker = kubelet_.workers_.find(other->spec.key);
+    if (worker != kubelet_.workers_.end() && !(other->serving() && other->reaches(leader))) {
+      const PodWorker& its = *worker->second;
+      if (kube::label_of(its.unheard_.value_or(its.pod_), "openbao-active") == "true") {
+        dead.push_back(its.ref());
+      }
+    }
   }
-  kube::Object patch{{"metadata", json::object{{"labels", labels}}}};
+  const pod::Labels not_active{{"openbao-active", "false"}};
+  for (const kube::Ref& pod : dead) {
+    co_await write_labels(pod, not_active);
+  }
+}
+
+async::Task<bool> PodWorker::write_labels(kube::Ref pod, pod::Labels labels) {
+  kube::Object patch;
+  kube::make_at(patch, {"metadata"})["labels"] = json::value_from(labels);
   kube::WriteOptions options;
   options.field_manager = "openbao";
-  const auto patched = co_await kubelet_.api_.merge_patch(ref(), patch, options);
-  if (patched.ok()) {
-    labels_ = std::move(labels);
-  }
+  const auto patched = co_await kubelet_.api_.merge_patch(std::move(pod), patch, options);
+  co_return patched.ok();
 }
 
 // What `baokeeper pod run` notes, and `baokeeper pod probe` reports.
@@ -702,7 +728,8 @@ async::Task<void> PodWorker::publish_report(const Server& server) {
       without_secrets(standby_error_.empty() ? server.error_as_leader : standby_error_);
   const std::string news = (server.stale_cache ? "stale\n" : "") + error + watchdog_.not_serving +
                            watchdog_.seal_error + watchdog_.leader_killed;
-  if (news == reported_ || kubelet_.earlier_release || gone_ || is_silent()) {
+  if (news == reported_ || kubelet_.earlier_release || gone_ || is_silent() ||
+      server.lacks_kubernetes) {
     co_return;
   }
   const auto value = [this](bool holds, std::string_view text) {
@@ -762,6 +789,9 @@ std::string PodWorker::config_text() const {
   auto text = file_of("/etc/bao/config/config.hcl");
   if (naming() == Naming::NonVoter) {
     text = joining_without_vote(std::move(text), file_of("/etc/bao/members/join"));
+  }
+  if (kubelet_.earlier_release && !text.contains("service_registration")) {
+    text += "service_registration \"kubernetes\" {\n}\n";
   }
   if (name.ends_with("-0")) {
     text += file_of("/etc/bao/config-init/config.hcl");

@@ -4,6 +4,7 @@
 #pragma once
 
 #include "sim/bao/node/kubelet.hpp"
+#include "sim/bao/node/labeller.hpp"
 #include "sim/bao/node/pod_status.hpp"
 #include "sim/bao/node/pod_volumes.hpp"
 #include "sim/bao/node/watchdog.hpp"
@@ -62,8 +63,12 @@ class PodWorker {
   async::Task<void> run_program_into(std::optional<ProgramEnd>& end);
   async::Task<void> finish();
   async::Task<void> await_node();
+  async::Task<void> await_power();
   async::Task<void> publish();
-  async::Task<void> publish_labels(const Server& server);
+  /// Gives when to call it again.
+  async::Task<async::TimePoint> publish_labels(const Server& server);
+  async::Task<void> unlabel_dead_leaders(const Server& leader);
+  async::Task<bool> write_labels(kube::Ref pod, pod::Labels labels);
   async::Task<void> publish_report(const Server& server);
   async::Task<void> wait_until(async::TimePoint deadline);
   async::Task<void> pause(async::Duration duration);
@@ -94,7 +99,7 @@ class PodWorker {
   std::shared_ptr<DataDirectory> data_;
   PodState state_;
   kube::Object published_;
-  kube::Object labels_;
+  Labeller labeller_;
   Watchdog watchdog_;
   unsigned tried_ = 0;  // the start of the server that has had its trial start
   std::string standby_error_;

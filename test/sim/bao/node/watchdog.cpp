@@ -32,7 +32,9 @@ pod::Succession succession_of(Fleet& fleet, const Server& leader) {
   for (const Member& member : leader.data().group->configuration()) {
     succession.voters += member.voter ? 1 : 0;
     for (const Server* other : fleet.servers(leader.spec.cluster)) {
-      const bool able = other->participates() && other->reaches(leader) && could_lead(*other);
+      const bool able = other->participates() && other->reaches(leader) && could_lead(*other) &&
+                        (other->hung_until == async::TimePoint{} ||
+                         fleet.timeline().now() >= other->hung_until + pod::kTimeAfterOwnStall);
       succession.able += member.voter && other->node_id() == member.node_id && able ? 1 : 0;
     }
   }
@@ -59,6 +61,9 @@ async::TimePoint Watchdog::look(Fleet& fleet, Server& server, bool may_kill, boo
   const async::TimePoint now = fleet.timeline().now();
   const async::TimePoint next = look_at_seal(fleet, server);
   not_serving.clear();
+  if (std::exchange(has_seen_hang_, !could_lead(server)) && !server.hangs_at_collector) {
+    server.hung_until = now;
+  }
   if (passes_checks(server)) {
     hangs_since_.reset();
     return server.hang == Server::Hang::None ? next : std::min(next, now + pod::kTimeToConfirm);

@@ -25,6 +25,7 @@ class Watchdog {
  private:
   async::TimePoint look_at_seal(Fleet& fleet, const Server& server);
 
+  bool has_seen_hang_ = false;
   std::optional<async::TimePoint> hangs_since_;
   std::optional<async::TimePoint> seal_fails_since_;
 };

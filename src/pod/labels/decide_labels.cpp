@@ -1,0 +1,92 @@
+#include "decide_labels.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr const char* kActive = "openbao-active";
+constexpr std::chrono::seconds kTimeToHandOver{1};
+/// The new leader's pod may be in the middle of a request that will never be answered.
+constexpr std::chrono::seconds kTimeToHandOverAfterOutage{4};
+constexpr std::size_t kLongestLabel = 63;
+
+std::string as_label_value(std::string_view text) {
+  const auto is_plain = [](unsigned char one) { return std::isalnum(one) != 0; };
+  std::string value(text.substr(0, kLongestLabel));
+  std::ranges::replace_if(
+      value, [&](char one) { return !is_plain(one) && one != '.' && one != '_'; }, '-');
+  while (!value.empty() && !is_plain(value.back())) {
+    value.pop_back();
+  }
+  return value;
+}
+
+}  // namespace
+
+void LabelPlan::observe(Role role, std::string_view version, Time now) {
+  if (role_ == Role::Leader && role == Role::Standby) {
+    keep_until_ = now + kTimeToHandOver;
+  }
+  role_ = role;
+  was_open_ = was_open_ || role != Role::Closed;
+  version_ = version.empty() ? version_ : as_label_value(version);
+}
+
+/// A former leader hands requests on to the next one, so Service <c>-active is better off with it
+/// than with nobody.
+bool LabelPlan::keeps_clients(Time now) const {
+  const auto active = on_pod_.find(kActive);
+  const bool may_have_clients = active == on_pod_.end() || active->second != "false";
+  return role_ == Role::Standby && may_have_clients && (has_failed_ || now < keep_until_);
+}
+
+std::optional<Labels> LabelPlan::due(Time now) const {
+  const auto text = [](bool value) { return value ? "true" : "false"; };
+  Labels wanted{{"openbao-initialized", text(was_open_)},
+                {"openbao-sealed", text(role_ == Role::Closed)},
+                {"openbao-perf-standby", "false"}};
+  if (!keeps_clients(now)) {
+    wanted[kActive] = text(role_ == Role::Leader);
+  }
+  if (!version_.empty()) {
+    wanted["openbao-version"] = version_;
+  }
+  return std::ranges::includes(on_pod_, wanted) ? std::nullopt : std::optional(wanted);
+}
+
+void LabelPlan::written(const Labels& labels, Time now) {
+  for (const auto& [name, value] : labels) {
+    on_pod_[name] = value;
+  }
+  if (has_failed_) {
+    keep_until_ = now + kTimeToHandOverAfterOutage;
+  }
+  has_failed_ = false;
+}
+
+void LabelPlan::failed() {
+  on_pod_.clear();
+  has_failed_ = true;
+}
+
+bool LabelPlan::leads(const Labels& labels) {
+  const auto active = labels.find(kActive);
+  return active != labels.end() && active->second == "true";
+}
+
+bool hints_at_new_role(std::string_view log) {
+  constexpr auto kWords = std::to_array<std::string_view>({"post-unseal setup",
+                                                           "pre-seal teardown",
+                                                           "acquired lock",
+                                                           "leadership lost",
+                                                           "stepping down",
+                                                           "starting election",
+                                                           "vault is unsealed",
+                                                           "vault is sealed"});
+  return std::ranges::any_of(kWords, [log](std::string_view words) { return log.contains(words); });
+}
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,47 @@
+#include "peer_hosts.hpp"
+
+#include "../health_request.hpp"
+#include "server_files.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+#include <sstream>
+
+namespace baokeeper::pod {
+namespace {
+
+constexpr std::string_view kPeersHeading = "\n# The other servers, as Baokeeper has found them.\n";
+
+}  // namespace
+
+std::string hosts_beside(const std::string& config_file) {
+  return std::filesystem::path(config_file).replace_filename("hosts");
+}
+
+PeerAddresses peers_in_hosts(std::string_view hosts) {
+  PeerAddresses peers;
+  for (const auto line :
+       lines_of(hosts.substr(std::min(hosts.find(kPeersHeading), hosts.size())))) {
+    const bool is_comment = line.starts_with('#');
+    std::istringstream words{std::string(line.substr(is_comment ? 1 : 0))};
+    std::string address;
+    if (std::string host; words >> address >> host && is_address(address)) {
+      peers[host] = {address, !is_comment};
+    }
+  }
+  return peers;
+}
+
+std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers) {
+  std::string text(hosts.substr(0, hosts.find(kPeersHeading)));
+  text += kPeersHeading;
+  for (const auto& [host, peer] : peers) {
+    text += fmt::format("{}{} {}\n", peer.is_confirmed ? ' ' : '#', peer.address, host);
+  }
+  text.resize(std::max(text.size(), hosts.size()), '\n');
+  return text;
+}
+
+}  // namespace baokeeper::pod

@@ -1,0 +1,92 @@
+#include "../../../src/pod/labels/decide_labels.hpp"
+
+#include <gtest/gtest.h>
+
+namespace baokeeper::pod {
+namespace labels_test {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+class LabelsTest : public testing::Test {
+ protected:
+  /// Writes what is due, and gives label openbao-active of it: "kept" without, "" if none is due.
+  std::string write(milliseconds now) {
+    const auto labels = plan.due(now);
+    if (!labels) {
+      return {};
+    }
+    plan.written(*labels, now);
+    return labels->contains("openbao-active") ? labels->at("openbao-active") : "kept";
+  }
+
+  LabelPlan plan;
+};
+
+TEST_F(LabelsTest, AreThoseOfOpenBao) {
+  plan.observe(Role::Closed, "2.7.2+hsm", seconds{1});
+  EXPECT_EQ(plan.due(seconds{1}),
+            (Labels{{"openbao-active", "false"},
+                    {"openbao-initialized", "false"},
+                    {"openbao-perf-standby", "false"},
+                    {"openbao-sealed", "true"},
+                    {"openbao-version", "2.7.2-hsm"}}));
+  plan.observe(Role::Leader, "2.7.2", seconds{2});
+  plan.observe(Role::Closed, "", seconds{3});
+  EXPECT_EQ(plan.due(seconds{3}),
+            (Labels{{"openbao-active", "false"},
+                    {"openbao-initialized", "true"},
+                    {"openbao-perf-standby", "false"},
+                    {"openbao-sealed", "true"},
+                    {"openbao-version", "2.7.2"}}));
+}
+
+TEST_F(LabelsTest, NothingIsWrittenAtRest) {
+  for (const Role role : {Role::Closed, Role::Standby, Role::Leader}) {
+    plan.observe(role, "2.7.2", seconds{1});
+    EXPECT_EQ(write(seconds{1}), role == Role::Leader ? "true" : "false");
+    plan.observe(role, "2.7.2", seconds{900});
+    EXPECT_EQ(write(seconds{900}), "");
+    EXPECT_FALSE(plan.waits(seconds{900}));
+  }
+}
+
+TEST_F(LabelsTest, AFormerLeaderKeepsItsClientsForAMomentUnlessItHasClosed) {
+  plan.observe(Role::Leader, "2.7.2", seconds{1});
+  write(seconds{1});
+  plan.observe(Role::Standby, "2.7.2", seconds{10});
+  EXPECT_EQ(write(milliseconds{10'900}), "");
+  EXPECT_TRUE(plan.waits(milliseconds{10'900}));
+  EXPECT_EQ(write(seconds{11}), "false");
+  plan.observe(Role::Leader, "2.7.2", seconds{20});
+  write(seconds{20});
+  plan.observe(Role::Closed, "", seconds{21});
+  EXPECT_EQ(write(seconds{21}), "false");
+}
+
+TEST_F(LabelsTest, AfterAnOutageTheNewLeaderComesFirst) {
+  plan.failed();  // of a container that has started in the outage
+  plan.observe(Role::Standby, "2.7.2", seconds{2});
+  EXPECT_EQ(write(seconds{300}), "kept");
+  EXPECT_EQ(write(seconds{303}), "");
+  EXPECT_EQ(write(seconds{304}), "false");
+}
+
+TEST_F(LabelsTest, AWriteWithoutAnAnswerMayHaveBeenApplied) {
+  plan.observe(Role::Leader, "2.7.2", seconds{1});
+  write(seconds{1});
+  plan.observe(Role::Closed, "", seconds{2});
+  plan.failed();
+  plan.observe(Role::Leader, "2.7.2", seconds{3});
+  EXPECT_EQ(write(seconds{3}), "true");
+}
+
+TEST(LabelHints, ComeFromElectionsAndNotFromADeadPeer) {
+  EXPECT_TRUE(
+      hints_at_new_role("[WARN]  storage.raft: heartbeat timeout reached, starting election"));
+  EXPECT_TRUE(hints_at_new_role(R"({"@message":"post-unseal setup complete","@module":"core"})"));
+  EXPECT_FALSE(hints_at_new_role("[ERROR] storage.raft: failed to heartbeat to: peer=c-1"));
+}
+
+}  // namespace labels_test
+}  // namespace baokeeper::pod

@@ -1,0 +1,30 @@
+#include "../../../src/pod/serving/peer_hosts.hpp"
+
+#include <gtest/gtest.h>
+
+namespace baokeeper::pod {
+namespace peer_hosts_test {
+
+constexpr std::string_view kOfKubelet =
+    "127.0.0.1\tlocalhost\n10.0.0.7\tc-0.c.ns.svc.cluster.local\tc-0\n";
+
+TEST(PeerHosts, OnlyConfirmedAddressesResolveAndAllAreRemembered) {
+  const PeerAddresses peers{{"c-1.c.ns.svc", {"10.0.0.8", true}},
+                            {"c-2.c.ns.svc", {"fd00::9", false}}};
+  const std::string hosts = hosts_with_peers(kOfKubelet, peers);
+  EXPECT_TRUE(hosts.starts_with(kOfKubelet));
+  EXPECT_TRUE(hosts.ends_with("\n 10.0.0.8 c-1.c.ns.svc\n#fd00::9 c-2.c.ns.svc\n"));
+  EXPECT_EQ(peers_in_hosts(hosts), peers);
+  EXPECT_EQ(peers_in_hosts(kOfKubelet), PeerAddresses());
+}
+
+TEST(PeerHosts, NothingIsLeftOfAServerThatHasGone) {
+  const std::string before = hosts_with_peers(kOfKubelet, {{"c-1.c.ns.svc", {"10.0.0.8", true}}});
+  const std::string after = hosts_with_peers(before, {});
+  EXPECT_EQ(after.size(), before.size()) << "it is written over the other";
+  EXPECT_FALSE(after.contains("c-1"));
+  EXPECT_EQ(hosts_with_peers(after, peers_in_hosts(before)), before);
+}
+
+}  // namespace peer_hosts_test
+}  // namespace baokeeper::pod
