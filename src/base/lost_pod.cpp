@@ -73,6 +73,10 @@ std::optional<WallTime> lost_since(const boost::json::object& pod) {
                                                      : std::nullopt;
 }
 
+bool is_marked_as_lost(const boost::json::object& pod) {
+  return condition_field(pod, "Ready", "reason") == kUnreachableReason;
+}
+
 boost::json::object mark_as_lost(const boost::json::object& pod,
                                  std::string_view leader,
                                  WallTime now) {

@@ -85,11 +85,13 @@ struct Listings {
 
 struct LostPods {
   explicit LostPods(const Services& of) : services(of) {}
-  async::Task<Result<async::Duration>> reconcile(ClusterKey key) const {
-    return abandon_lost_pods(services, std::move(key));
+  async::Task<Result<async::Duration>> reconcile(ClusterKey key) {
+    began = began.value_or(services.clock.wall_now());
+    return abandon_lost_pods(services, std::move(key), *began);
   }
 
   const Services& services;
+  std::optional<async::WallTime> began;  // to lead, which may be long after the process started
 };
 
 struct RunnerRow {

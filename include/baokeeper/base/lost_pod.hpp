@@ -22,6 +22,9 @@ bool is_in_services(const boost::json::object& pod);
 /// died shows nothing until it gets mark_node_as_lost().
 std::optional<std::chrono::system_clock::time_point> lost_since(const boost::json::object& pod);
 
+/// Whether the pod has that mark from us, so that its silence was measured.
+bool is_marked_as_lost(const boost::json::object& pod);
+
 /// The merge patch of its status that takes Ready away, and the label of a leader. It fails if the
 /// pod has changed since it was read.
 boost::json::object mark_as_lost(const boost::json::object& pod,

@@ -6,7 +6,8 @@
 namespace baokeeper::resources {
 
 /// How long a Job or a helper pod stays on a node after Kubernetes has found it not ready or
-/// unreachable. Kubernetes' own default is five minutes.
-inline constexpr std::chrono::seconds kLostNodeToleration{20};
+/// unreachable. Its own default is five minutes. After an outage of the API server, living kubelets
+/// need up to a minute to report again.
+inline constexpr std::chrono::seconds kLostNodeToleration{120};
 
 }  // namespace baokeeper::resources

@@ -174,7 +174,9 @@ std::optional<Trouble> Mesh::any_not_caught_up(Side side) const {
 
 bool Mesh::is_lost(Node node) const {
   const auto pod = view(node.side).pods.find(node.ordinal);
-  return pod != view(node.side).pods.end() && servers::lacks_node(pod->second);
+  const auto server = view(node.side).servers.find(node.ordinal);
+  const bool answers = server != view(node.side).servers.end() && server->second.answered;
+  return pod != view(node.side).pods.end() && servers::lacks_node(pod->second) && !answers;
 }
 
 int Mesh::caught_up(Side side) const {

@@ -3,6 +3,7 @@
 #include "pod_trouble.hpp"
 
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/base/lost_pod.hpp"
 #include "baokeeper/job/restore_report.hpp"
 #include "baokeeper/job/snapshot_report.hpp"
 
@@ -251,7 +252,8 @@ JobReading read_job(const ExpectedJob& expected,
   if (condition.complete || condition.failed || only_sidecar_runs) {
     return read_finished(expected, condition, pod, ended);
   }
-  if (kube::is_deleting(*job)) {
+  // A pod whose node is silent may run on. It reads as lost once it is being deleted, too.
+  if (kube::is_deleting(*job) && !(pod != nullptr && lost_since(*pod))) {
     return reading(JobReadingKind::Deleted, expected, "it is being deleted before it ended");
   }
   if (trouble) {

@@ -25,6 +25,7 @@ namespace {
 
 /// After a pod's grace period, for a kubelet that is only slow.
 constexpr std::chrono::seconds kTimeToConfirmEnd{30};
+constexpr std::chrono::seconds kTimeAfterConfirmedLoss{20};
 
 bool has_container(const kube::Object& pod, std::string_view name) {
   return std::ranges::any_of(kube::array_at(pod, {"spec", "containers"}), [name](const auto& one) {
@@ -67,27 +68,47 @@ void add_other_pods(const kube::Store& store,
 
 }  // namespace
 
-std::optional<async::WallTime> abandoned_at(const kube::Object& pod) {
+bool is_loss_confirmed(const kube::Store& store, const ClusterKey& key, const kube::Object& pod) {
+  const auto confirms = [node = kube::text_at(pod, {"spec", "nodeName"})](const kube::Cached* one) {
+    const kube::Object other = kube::Store::parse(*one);
+    return kube::text_at(other, {"spec", "nodeName"}) == node && is_marked_as_lost(other);
+  };
+  return lost_since(pod) && std::ranges::any_of(store.of_cluster(key, kube::kPods), confirms);
+}
+
+std::optional<async::WallTime> node_given_up_at(const kube::Object& pod, NodeEvidence evidence) {
+  return lost_since(pod).transform([&evidence](async::WallTime since) -> async::WallTime {
+    return evidence.is_confirmed
+               ? since + kTimeAfterConfirmedLoss
+               : std::max(since, evidence.operator_started) + resources::kLostNodeToleration;
+  });
+}
+
+std::optional<async::WallTime> abandoned_at(const kube::Object& pod, NodeEvidence evidence) {
   if (!is_short_lived(pod)) {
     return std::nullopt;
   }
   const auto ends_by = parse_rfc3339(kube::text_at(pod, {"metadata", "deletionTimestamp"}));
   if (!ends_by) {  // Kubernetes stops its evictions when most nodes of a zone fail
-    const auto since = work_has_ended(pod) ? std::nullopt : lost_since(pod);
-    return since ? std::optional<async::WallTime>(*since + resources::kLostNodeToleration)
-                 : std::nullopt;
+    return work_has_ended(pod) ? std::nullopt : node_given_up_at(pod, evidence);
   }
   // The pod of a restore is the only sign that its snapshot may still be on its way.
   if (has_container(pod, api::kRestoreContainer) ||
       !kube::array_at(pod, {"metadata", "finalizers"}).empty()) {
     return std::nullopt;
   }
-  const async::WallTime overdue = *ends_by + kTimeToConfirmEnd;
+  const async::WallTime reported_by =
+      evidence.is_confirmed ? async::WallTime{}
+                            : evidence.operator_started + resources::kLostNodeToleration;
+  const async::WallTime overdue =
+      std::max<async::WallTime>(*ends_by + kTimeToConfirmEnd, reported_by);
   return has_container(pod, api::kExecutorContainer) ? std::max(overdue, executor_stops_at(pod))
                                                      : overdue;
 }
 
-async::Task<Result<async::Duration>> abandon_lost_pods(const Services& services, ClusterKey key) {
+async::Task<Result<async::Duration>> abandon_lost_pods(const Services& services,
+                                                       ClusterKey key,
+                                                       async::WallTime operator_started) {
   std::vector<kube::Object> pods;
   add_other_pods(services.store, key, pods);
   // The canary of a rehearsal belongs to a copy that may not exist.
@@ -98,7 +119,8 @@ async::Task<Result<async::Duration>> abandon_lost_pods(const Services& services,
   }
   async::Duration next = kNever;
   for (const kube::Object& pod : pods) {
-    const auto due = abandoned_at(pod);
+    const auto due =
+        abandoned_at(pod, {is_loss_confirmed(services.store, key, pod), operator_started});
     if (!due || *due > services.clock.wall_now()) {
       next = std::min(next, time_until(due, services.clock.wall_now()));
       continue;

@@ -1,5 +1,6 @@
 #include "observe.hpp"
 
+#include "../job/lost_pods.hpp"
 #include "../job/pod_trouble.hpp"
 #include "../known_cluster.hpp"
 #include "../restore/isolation.hpp"
@@ -151,7 +152,8 @@ void observe_objects(const kube::Store& store,
   }
   for (const auto* cached : store.of_cluster(key, kube::kPods)) {
     const kube::Object pod = kube::Store::parse(*cached);
-    if (is_lost(pod) || lost_since(pod)) {
+    const auto given_up = node_given_up_at(pod, {is_loss_confirmed(store, live.key, pod)});
+    if (is_lost(pod) || (given_up && *given_up <= seen.now)) {
       seen.lost_node = kube::text_at(pod, {"spec", "nodeName"});
     }
   }

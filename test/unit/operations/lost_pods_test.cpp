@@ -9,7 +9,9 @@ namespace baokeeper::operations {
 namespace lost_pods_test {
 
 /// When a pod with these containers is deleted, whose node was missed at 08:01:00.
-std::string deleted_at(const std::vector<std::string>& containers, bool evicted) {
+std::string deleted_at(const std::vector<std::string>& containers,
+                       bool evicted,
+                       NodeEvidence evidence = {.is_confirmed = true}) {
   kube::Object pod = kube::json::parse(R"({
     "metadata": {"creationTimestamp": "2027-01-15T08:00:00Z"},
     "status": {"phase": "Running", "conditions": [
@@ -23,8 +25,15 @@ std::string deleted_at(const std::vector<std::string>& containers, bool evicted)
   if (evicted) {
     kube::make_at(pod, {"metadata"})["deletionTimestamp"] = "2027-01-15T08:01:50Z";
   }
-  const auto time = abandoned_at(pod);
+  const auto time = abandoned_at(pod, evidence);
   return time ? format_rfc3339(*time) : "never";
+}
+
+TEST(LostPods, GetTimeToReportWhereOnlyKubernetesMissesThem) {
+  EXPECT_EQ(deleted_at({"backup"}, false, {}), "2027-01-15T08:03:00Z");
+  const auto back = parse_rfc3339("2027-01-15T08:30:00Z").value();
+  EXPECT_EQ(deleted_at({"backup"}, false, {.operator_started = back}), "2027-01-15T08:32:00Z");
+  EXPECT_EQ(deleted_at({"backup"}, true, {.operator_started = back}), "2027-01-15T08:32:00Z");
 }
 
 TEST(LostPods, AreDeletedEvenIfKubernetesEvictsNothing) {
