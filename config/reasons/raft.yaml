@@ -4,8 +4,10 @@ reasons:
     under: [OpenBaoLeader=True]
     means: Exactly one server leads.
   LeaderNotAnswering:
-    under: [OpenBaoLeader=Unknown]
-    means: The server that led last is Ready, and does not answer the operator. Clients may still be served.
+    under: [OpenBaoLeader=Unknown, Available=Unknown, Ready=Unknown]
+    means: >-
+      The server that led last is Ready, and does not answer the operator (under Available and Ready: no server has said for 15 s that it leads).
+      Clients may still be served.
     do: >-
       If this lasts, look for what refuses the operator: a network policy, a service mesh, or
       [a rate limit quota](../operations/health.md#rate-limit-quotas).
@@ -22,7 +24,7 @@ reasons:
     do: Use Service `NAME-active` meanwhile.
   NoLeader:
     under: [Available=False, Ready=False, status.backup, Job, Request]
-    means: "No server leads (under Available: for 30 s), so nothing can be read or written."
+    means: "No server leads (under Available: for 15 s), so nothing can be read or written."
     do: See Degraded and [no leader](../runbooks/no-leader.md).
   QuorumLost:
     under: [Degraded=True, Upgrading=False, Stalled=True, Event]

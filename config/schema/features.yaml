@@ -14,6 +14,7 @@ cluster:
   - e2e/repair/lost_volume_test.py
   - e2e/repair/chaos_test.py
   - e2e/nodes/dead_node_test.py
+  - e2e/nodes/kubernetes_away_test.py
   - e2e/nodes/node_gone_test.py
   found: Status can be out of date for a minute after a node has gone.
 installation:

@@ -165,6 +165,9 @@ void Operator::start(async::TaskGroup& group) {
   group.spawn("API server's addresses", api_endpoints_.run([this] { look_at_all(); }));
   group.spawn("signatures of images",
               images_.run([this](const ClusterKey& key) { controller_.enqueue(key); }));
+  group.spawn("leaders", reconciler_.watch_leaders([this](const ClusterKey& key) {
+    controller_.enqueue(key);
+  }));
   if (options_.detect_platform) {
     group.spawn("platform", find_platform());
   }

@@ -224,7 +224,7 @@
 /* LeaderCannotServe */ {.under = " Available=False Degraded=True OpenBaoLeader=False Ready=False Event "},
 /* LeaderChanged */ {.under = " Job "},
 /* LeaderFound */ {.under = " OpenBaoLeader=True "},
-/* LeaderNotAnswering */ {.under = " OpenBaoLeader=Unknown "},
+/* LeaderNotAnswering */ {.under = " OpenBaoLeader=Unknown Available=Unknown Ready=Unknown "},
 /* LeaderNotPlaced */ {.under = " Upgrading=False Degraded=True "},
 /* LeaderUnknown */ {.under = " OpenBaoLeader=Unknown Upgrading=False Degraded=True status.backup OpenBaoRestore Job ", .recovery = "docs/recovery/votes-not-moved.md"},
 /* LeadershipHandedOver */ {.under = " Event "},

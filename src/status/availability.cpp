@@ -14,7 +14,7 @@ namespace condition = api::condition;
 namespace {
 
 /// Servers are Ready without a leader, too. A cluster becomes available only with one, and stays so
-/// through an election, until `leaderless` says that it lasts.
+/// through an election, until `unled` says that it lasts.
 bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
   const auto conditions = api::parse_conditions(kube::at(cluster.status, {"conditions"}));
   const auto* before = api::find(conditions, condition::kAvailable);
@@ -73,11 +73,28 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
             "condition Degraded.");
   }
   if (facts.replicas > 0 && staying >= facts.replicas) {
-    if (awaits_leader(cluster, facts)) {
+    const bool all_answer =
+        std::ssize(facts.versions) >= facts.ready && facts.silent_leader.empty();
+    if (facts.unled && facts.initialized && facts.servers_known && !all_answer) {
+      return make_condition(
+          condition::kAvailable,
+          ConditionStatus::Unknown,
+          "LeaderNotAnswering",
+          count + " None of them tells the operator that it leads, and not all of them answer. " +
+              (facts.silent_leader.empty() ? "Check that the operator reaches their port 8200."
+                                           : facts.silent_leader));
+    }
+    if (awaits_leader(cluster, facts) || (facts.unled && facts.servers_known)) {
       return make_condition(condition::kAvailable,
                             ConditionStatus::False,
                             "NoLeader",
                             count + " None of them leads yet.");
+    }
+    if (facts.unled && facts.initialized && !facts.refused) {
+      return make_condition(condition::kAvailable,
+                            ConditionStatus::Unknown,
+                            "LeaderNotAnswering",
+                            count + " The operator could not ask which of them leads.");
     }
     const bool told = facts.restart_blocked && !facts.restarting.empty();
     return make_condition(condition::kAvailable,

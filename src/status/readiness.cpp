@@ -34,7 +34,8 @@ api::Problem stalled_by(const api::Cluster& cluster,
   const bool stopped = taken_back || facts.upgrade.state == Upgrade::State::Failed ||
                        facts.restoring.state == Restoring::State::Unknown ||
                        facts.restoring.state == Restoring::State::Orphaned;
-  const bool serves = available.status == ConditionStatus::True;
+  const bool serves =
+      available.status == ConditionStatus::True || available.reason == "LeaderNotAnswering";
   const bool stuck = std::any_of(
       facts.problems.begin(), facts.problems.end(), [serves](const api::Problem& problem) {
         return problem.needs_person && (!serves || problem.reason.blocks_ready());
@@ -180,7 +181,12 @@ void set_readiness(const api::Cluster& cluster,
                                  : lacks_replicas                            ? said_by(*replicas)
                                                                              : facts.votes.wrong;
   if (!not_ready.reason.empty()) {
-    set(condition::kReady, ConditionStatus::False, not_ready.reason, not_ready.message);
+    const bool is_unknown =
+        available.status == ConditionStatus::Unknown && not_ready.reason == available.reason;
+    set(condition::kReady,
+        is_unknown ? ConditionStatus::Unknown : ConditionStatus::False,
+        not_ready.reason,
+        not_ready.message);
   } else {
     set(condition::kReady, ConditionStatus::True, "AsSpecified", ready_message(facts, list));
   }

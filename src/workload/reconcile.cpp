@@ -1,6 +1,7 @@
 // Starts a pass over one cluster, and decides when to requeue it.
 #include "calm.hpp"
 #include "first_look.hpp"
+#include "health/leader_checks.hpp"
 #include "report/measure.hpp"
 #include "secrets.hpp"
 #include "steps.hpp"
@@ -60,6 +61,10 @@ void space_out(Pass& pass) {
 
 Reconciler::Reconciler(Services services) : services_(std::move(services)) {}
 Reconciler::~Reconciler() = default;
+
+async::Task<void> Reconciler::watch_leaders(std::function<void(const ClusterKey&)> look_at) {
+  return check_leaders(services_, memories_, std::move(look_at));
+}
 
 std::unique_ptr<PassCache> Reconciler::take_cache(const kube::Cached& cluster) {
   const auto kept = std::ranges::find_if(

@@ -152,6 +152,9 @@ std::optional<api::Problem> stored_problem(const Pass& pass) {
 
 async::Task<void> run_steps(Pass& pass) {
   pass.problems.begin_pass(stored_problem(pass));
+  if (pass.cluster.deleting || pass.cluster.paused()) {
+    pass.memory.health.leader.at.reset();
+  }
   if (pass.cluster.deleting) {
     co_await run_round(pass, kDeletionSteps);
     co_return;

@@ -8,7 +8,7 @@ target_sources(scenario PRIVATE witness.cpp commands/rehearsal_commands.cpp)
 target_sources(scenario PRIVATE promises/kit_promise.cpp commands/kit_commands.cpp)
 target_sources(scenario PRIVATE promises/least_rights.cpp)
 target_sources(scenario PRIVATE promises/snapshot_invariants.cpp)
-target_sources(scenario PRIVATE commands/warning_commands.cpp commands/node_commands.cpp promises/spread_invariant.cpp)
+target_sources(scenario PRIVATE commands/warning_commands.cpp commands/node_commands.cpp promises/spread_invariant.cpp promises/leader_invariant.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)
 target_link_libraries(scenario PUBLIC baokeeper_app sim_bao sim_kube sim_objectstore)
 
@@ -68,6 +68,7 @@ baokeeper_stories(stories_of_votes votes_demoted_by_hand votes_after_switch_over
 baokeeper_stories(stories_of_rehearsals rehearsal_passes rehearsal_refused rehearsal_lost)
 baokeeper_stories(stories_of_lost_pods lost_backup_job lost_restore_job drains_in_turn drains_nodes_added)
 baokeeper_stories(stories_of_dead_nodes dead_leader_node dead_leader_earlier_pods dead_node_under_new_pod dead_node_after_start temporary_server_apart all_disks_stall hung_audit_no_hand_over hung_collector_after_restarts quota_refuses_operator quota_holds_restart lost_zone_in_shrink)
+baokeeper_stories(stories_of_kubernetes_away election_without_kubernetes no_leader_without_kubernetes kubernetes_returns job_on_unheard_node disks_return_in_turn)
 baokeeper_stories(stories_of_kits kit_of_production_sample keys_outlive_deletion)
 baokeeper_stories(stories_of_one_secret one_secret one_secret_unknown)
 # The same stories, where every pod gets a sidecar that never ends.

@@ -164,6 +164,9 @@ sim::FoundObject Invariants::cluster_of(const std::string& name) const {
 
 void Invariants::look() {
   snapshots_->look();
+  if (world_.clock.now() - leaders_seen_at_ >= std::chrono::milliseconds{500}) {
+    see_leaders();
+  }
   for (auto& [cluster, pods] : down_) {
     const auto* leader = world_.fleet.active(std::string(World::kNamespace) + "/" + cluster);
     const auto wanted = kube::number_at(cluster_of(cluster), {"spec", "replicas"});

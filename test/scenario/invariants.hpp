@@ -18,6 +18,7 @@
 // - no read replica that has a vote is taken down
 // - a cluster is only deleted by our hand where a restore made it for itself, as Disposable
 // - condition Ready becomes True for an edit of spec only when every server runs what it asks for
+// - condition Ready is not True for more than 20 s without a leader
 // - condition Stalled is not repeated for the edit that ends it
 // - the operator deletes a server's pod or data volume only with a permit of the gate
 // - a snapshot belongs to one cluster's data and to one store: promises/snapshot_invariants.hpp
@@ -49,6 +50,8 @@ class Invariants {
   void see_submission(const sim::BaoCall& call);
   /// A request of the operator to the API server.
   void see_request(const sim::Request& request);
+  /// The operator has had no chance to write status.
+  void excuse_status() { unled_since_.clear(); }
   int submissions() const { return submissions_; }
   /// What happens while one exists is a person's doing.
   class ByHand {
@@ -71,6 +74,7 @@ class Invariants {
   void see_volume_go(const sim::Change& change);
   void see_workload_go(const sim::Change& change);
   void see_pod(const sim::Change& change);
+  void see_leaders();
   void see_placement(const sim::Change& change);
   void taken_down(const std::string& pod,
                   const std::string& cluster,
@@ -96,7 +100,9 @@ class Invariants {
     int times = 0;
   };
   std::map<std::pair<sim::Verb, std::string>, Repeated> repeated_;
-  std::shared_ptr<sim::Store::Observer> key_observer_;  // promises/kit_promise.hpp
+  std::shared_ptr<sim::Store::Observer> key_observer_;   // promises/kit_promise.hpp
+  std::map<std::string, async::TimePoint> unled_since_;  // by cluster, while it is Ready
+  async::TimePoint leaders_seen_at_{};
   int submissions_ = 0;
   std::set<std::string> submitted_;  // UIDs of restores
   std::shared_ptr<sim::Store::Observer> observer_;

@@ -138,6 +138,9 @@ void Stage::start_operator() {
       const bool refused = call.request.verb == sim::Verb::Create && resource == kube::kSecrets &&
                            key.name == taken_;
       const auto met = fault ? fault : upgrades_.fault_of(call);
+      if (met) {
+        invariants_.excuse_status();
+      }
       return refused && !met ? sim::Fault::refuse(409, "AlreadyExists") : met;
     };
     life.bao.on_call([this, prepared = life.bao.hook()](const sim::BaoCall& call) {

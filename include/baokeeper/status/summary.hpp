@@ -144,7 +144,8 @@ struct Facts {
   std::vector<std::string> active;  // pods that say, themselves, that they are active
   std::string silent_leader;        // why the one that led last does not say so
   bool servers_known =
-      false;  // the servers were asked in this pass: `active`, `sealed`, `versions` count
+      false;           // the servers were asked in this pass: `active`, `sealed`, `versions` count
+  bool unled = false;  // no server has said that it leads, for longer than an election takes
   bool leaderless = false;        // nobody has led for a while: nothing can be read or written
   std::string unserved;           // sentence while the leader answers every request with an error
   bool leadership_moves = false;  // more than one says so, and that has not lasted

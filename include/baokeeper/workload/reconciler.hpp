@@ -8,6 +8,7 @@
 #include "baokeeper/base/result.hpp"
 #include "baokeeper/workload/services.hpp"
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -31,6 +32,9 @@ class Reconciler {
   /// failed, a conflict): try again with backoff. Problems of the cluster itself are not errors;
   /// they are in its status.
   async::Task<Result<NextPass>> reconcile(ClusterKey key);
+
+  /// Asks the leaders between passes, until it is cancelled. `look_at`: that cluster needs a pass.
+  async::Task<void> watch_leaders(std::function<void(const ClusterKey&)> look_at);
 
   /// What later passes render for; before the first pass.
   void use_platform(resources::Platform platform) { services_.settings.platform = platform; }

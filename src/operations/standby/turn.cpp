@@ -195,7 +195,7 @@ Rest StandbyTurn::rest() {
   }
   const api::StandbyStatus& status = *next_.standby;
   const bool on_its_way =
-      status.switch_requested_at || acts() ||
+      status.switch_requested_at || acts() || status.waiting_reason == "PrimaryUnreachable" ||
       (status.phase != StandbyPhase::Following && status.phase != StandbyPhase::Leading) ||
       (status.phase == StandbyPhase::Leading && seen_.our_leader.empty());
   if (skipped_ || seen_.paused || !on_its_way) {

@@ -10,6 +10,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/other_site.hpp"
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
@@ -293,6 +294,14 @@ api::Problem no_leader_elected(const Observation& seen) {
     }
   }
   std::string advice = "Look at the servers' logs and at the network between the pods (port 8201).";
+  const auto is_of_earlier_release = [&seen](const auto& one) {
+    const PodView& pod = one.second;
+    return pod.ready &&
+           (!pod.watches || (api::forwards_reads(seen.cluster) && !pod.forwards_reads));
+  };
+  if (std::ranges::any_of(seen.pods, is_of_earlier_release)) {
+    advice += " Servers that an earlier release has started must also reach the API server.";
+  }
   if (const auto missing = away(seen); !missing.empty()) {
     advice = fmt::format(
         "It may need {}: a server that has just joined or was removed has no vote. {} Only when "

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "baokeeper/async/clock.hpp"
+#include "baokeeper/bao/client.hpp"
 #include "baokeeper/workload/observation.hpp"
 
 #include <cstdint>
@@ -32,6 +33,13 @@ struct LeaderWatch {
   std::string cause{};
 };
 
+/// See leader_checks.hpp.
+struct LeaderMemory {
+  std::optional<bao::Endpoint> at;           // of the server that leads, or may
+  std::optional<async::TimePoint> heard_at;  // that one leads; nothing before the first pass
+  bool is_in_doubt = false;                  // since then it has not said so when it was asked
+};
+
 /// The last time that a server was killed for memory.
 struct MemoryKill {
   WallTime at{};
@@ -51,6 +59,7 @@ struct HealthMemory {
   unsigned waits = 0;    // passes in a row that waited for a server; spaces the questions out
   WallTime told_kill{};  // of a hung leader
   std::optional<async::TimePoint> next_node_read;  // while a server is silent
+  LeaderMemory leader;
   LeaderWatch leader_watch;
   MemoryKill memory_kill;
 };

@@ -20,7 +20,7 @@ namespace {
 
 /// A pod that was replaced needs so long to be heard at its new address.
 constexpr std::chrono::seconds kTimeToBeHeard{5};
-/// A reboot takes less. After it Kubernetes deletes the pod, too, and makes no other.
+/// A reboot takes less.
 constexpr std::chrono::minutes kTimeToComeBack{5};
 /// An ordinary restart takes less, and so costs no request.
 constexpr std::chrono::seconds kBetweenNodeReads{20};

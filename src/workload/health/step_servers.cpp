@@ -1,12 +1,13 @@
 // Asks the servers how they are, when something depends on it: while the cluster is not settled,
-// when leadership moved, and on the slow pass. A settled cluster is not asked: readiness and the
-// labels of service registration arrive by watch.
+// when leadership moved, and on the slow pass. A settled cluster is not asked: readiness and
+// labels arrive by watch, and leader_checks.hpp tells when the leader is gone all the same.
 #include "../raft/decide_empty_volume.hpp"
 #include "../read_again.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
+#include "leader_checks.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
@@ -41,6 +42,12 @@ int leaders_expected(const api::Cluster& cluster) { return api::has_no_votes(clu
 bool unsettled(const Pass& pass, const Observation& seen) {
   const int replicas = api::serving_colour(pass.cluster).replicas;
   if (pass.full || !pass.workload.initialized || static_cast<int>(seen.pods.size()) != replicas) {
+    return true;
+  }
+  const LeaderMemory& leader = pass.memory.health.leader;
+  const bool is_unheard =
+      !leader.heard_at || pass.services.clock.now() - *leader.heard_at >= kLeaderPatience;
+  if (leaders_expected(pass.cluster) > 0 && (leader.is_in_doubt || is_unheard)) {
     return true;
   }
   int labelled = labelled_active(seen.green.pods);
@@ -180,6 +187,21 @@ void note_highest_index(Pass& pass) {
   }
 }
 
+/// Who is asked between passes. Where nobody says that it leads, the label is the best guess: a
+/// rate limit quota refuses a pass's questions, but as a rule not that about health.
+void choose_leader_to_check(Pass& pass, const Observation& seen) {
+  LeaderMemory& leader = pass.memory.health.leader;
+  const auto active = active_pod(seen);
+  leader.at = active ? std::optional(pass.endpoint(*active)) : std::nullopt;
+  for (const auto* pods : {&seen.pods, &seen.green.pods}) {
+    for (const auto& [ordinal, pod] : *pods) {
+      if (!leader.at && pod.labelled_active && servers::may_answer(pod)) {
+        leader.at = pass.endpoint(pod);
+      }
+    }
+  }
+}
+
 /// A server that just started opens itself within seconds, and is not called sealed before.
 bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallTime now) {
   constexpr std::chrono::seconds kTimeToOpen{10};
@@ -224,6 +246,9 @@ async::Task<void> ask_again(Pass& pass, PodView pod, ServerMemories& kept, bool 
   }
   server.silent_since =
       answer.answered ? std::nullopt : std::optional(server.silent_since.value_or(asked_at));
+  if (answer.active) {
+    pass.memory.health.leader = {pass.endpoint(pod), clock.now()};
+  }
   server.view = with_memory(std::move(answer), server.view, clock.wall_now());
 }
 
@@ -281,6 +306,7 @@ async::Task<Next> step_servers(Pass& pass) {
     pass.facts.active.push_back(pod->name);
   }
   pass.facts.silent_leader = silent_leader(now);
+  choose_leader_to_check(pass, now);
   if (waiting) {
     pass.poll_after(next_question(pass.memory.health.waits++));
   } else if (ask_all && std::ssize(pass.facts.active) != leaders_expected(pass.cluster) &&

@@ -99,12 +99,14 @@ void note_standby(Pass& pass) {
                     : diverged               ? kDivergedPatience
                                              : kTroublePatience,
                     "Standby");
-  if (!lasts) {
-    return;
+  // Ready ends before Degraded begins, as in a cluster that has lost a leader of its own.
+  constexpr std::chrono::seconds kElection{4};
+  const bool is_unled = reason == "PrimaryUnreachable";
+  const bool stays_unled = pass.timed_out("PrimaryUnled", is_unled ? "unled" : "", kElection);
+  if (lasts) {
+    pass.problem(reason, status.waiting_for, !lags && !is_unled && reason != "StandbyMissing");
   }
-  const bool cut_off = lags || reason == "PrimaryUnreachable";
-  pass.problem(reason, status.waiting_for, !cut_off && reason != "StandbyMissing");
-  if (cut_off && pass.workload.initialized) {
+  if ((stays_unled || (lasts && (lags || is_unled))) && pass.workload.initialized) {
     const std::string since =
         status.behind_since
             ? fmt::format("It has the writes up to {}. ", format_rfc3339(*status.behind_since))

@@ -1,6 +1,7 @@
 // Says how the cluster is: status by field owner, an Event for each transition that a person cares
 // for, metrics. Nothing is written when nothing changed.
 #include "../health/decide_trouble.hpp"
+#include "../health/leader_checks.hpp"
 #include "../health/memory_kills.hpp"
 #include "../login/check_logins.hpp"
 #include "../read_replicas/read_replica_facts.hpp"
@@ -390,6 +391,9 @@ async::Task<Next> step_status(Pass& pass) {
   note_move(pass);
   note_recovery(pass);
   note_standby(pass);
+  if (!pass.facts.paused) {
+    note_missing_leader(pass);
+  }
   if (!idle) {
     note_memory_kill(pass);
   }

@@ -8,6 +8,7 @@
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/raft_timing.hpp"
+#include "baokeeper/servers/ask.hpp"
 
 #include <fmt/format.h>
 
@@ -81,9 +82,14 @@ async::Task<void> ask_leader(Pass& pass, PodView leader) {
   async::Clock& clock = pass.services.clock;
   const auto answer = co_await async::with_deadline<Done>(
       clock, clock.now() + kRoomPatience, pass.services.bao.serves(pass.endpoint(leader)));
+  bool fails = answer.is(ErrorKind::ServerError);
+  if (fails) {  // so does a server that has just stopped leading
+    const auto now = co_await servers::ask_server(clock, pass.services.bao, pass.endpoint(leader));
+    fails = now.active || !now.answered;
+  }
   const auto server = pass.memory.health.servers.find(leader.ordinal);
   if (server != pass.memory.health.servers.end()) {
-    server->second.view.fails_clients = answer.is(ErrorKind::ServerError);
+    server->second.view.fails_clients = fails;
   }
 }
 

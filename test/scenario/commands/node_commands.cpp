@@ -62,9 +62,10 @@ std::string autopilot_admission(Stage& stage, std::istringstream& /*arguments*/)
   return {};
 }
 
-/// node NODE dies | cut-off | cordoned | drained [LIMIT] | back | deleted | replaced | reserved. A
-/// drain is waited for, by default for five minutes, and goes on until the node is back. A node
-/// that is replaced is deleted, and a new one comes in its zone. A reserved one is a control plane.
+/// node NODE dies | cut-off | unheard | cordoned | drained [LIMIT] | back | deleted | replaced |
+/// reserved. A drain is waited for, by default for five minutes, and goes on until the node is
+/// back. A node that is replaced is deleted, and a new one comes in its zone. A reserved one is a
+/// control plane. Of an unheard one only the kubelet is cut off.
 std::string node_event(Stage& stage, std::istringstream& arguments) {
   sim::Nodes& nodes = workers_of(stage);
   std::string node, what, limit = "5m";
@@ -76,6 +77,8 @@ std::string node_event(Stage& stage, std::istringstream& arguments) {
     nodes.power_off(node);
   } else if (what == "cut-off") {
     nodes.cut_off(node);
+  } else if (what == "unheard") {
+    nodes.go_unheard(node);
   } else if (what == "cordoned") {
     nodes.cordon(node);
   } else if (what == "reserved") {
@@ -96,6 +99,12 @@ std::string node_event(Stage& stage, std::istringstream& arguments) {
   } else {
     throw std::runtime_error("what happens to the node? " + what);
   }
+  return {};
+}
+
+/// servers-reach-kubernetes no|yes: whether their pods get answers from the API server.
+std::string servers_reach_kubernetes(Stage& stage, std::istringstream& arguments) {
+  stage.world().fleet.lose_kubernetes(rest_of(arguments) == "no");
   return {};
 }
 
@@ -132,6 +141,7 @@ std::optional<std::string> perform_node_command(Stage& stage,
       {"jobs-go-to", jobs_go_to},
       {"autopilot-admission", autopilot_admission},
       {"node", node_event},
+      {"servers-reach-kubernetes", servers_reach_kubernetes},
       {"placement", show_placement}};
   const auto found = commands.find(name);
   return found == commands.end() ? std::nullopt : std::optional(found->second(stage, arguments));
