@@ -6,7 +6,7 @@ reasons:
   LeaderNotAnswering:
     under: [OpenBaoLeader=Unknown, Available=Unknown, Ready=Unknown]
     means: >-
-      The server that led last is Ready, and does not answer the operator (under Available and Ready: no server has said for 15 s that it leads).
+      The server that led last is Ready, and does not answer the operator (under Available and Ready: no server has said for 12 s that it leads).
       Clients may still be served.
     do: >-
       If this lasts, look for what refuses the operator: a network policy, a service mesh, or
@@ -24,7 +24,7 @@ reasons:
     do: Use Service `NAME-active` meanwhile.
   NoLeader:
     under: [Available=False, Ready=False, status.backup, Job, Request]
-    means: "No server leads (under Available: for 15 s), so nothing can be read or written."
+    means: "No server leads (under Available: for 12 s), so nothing can be read or written."
     do: See Degraded and [no leader](../runbooks/no-leader.md).
   QuorumLost:
     under: [Degraded=True, Upgrading=False, Stalled=True, Event]

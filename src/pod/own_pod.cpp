@@ -56,12 +56,16 @@ Result<boost::json::object> read_pod(const std::string& name,
   return body_of(*answer);
 }
 
-std::vector<boost::json::object> list_other_pods(const std::string& selector,
-                                                 const std::string& account,
-                                                 const Countdown& time) {
+Result<std::vector<boost::json::object>> list_other_pods(const std::string& selector,
+                                                         const std::string& account,
+                                                         const Countdown& time) {
   const auto request = request_for_pods("?labelSelector=" + selector, account);
   const auto answer = request ? get_text(api_server(account), *request, time) : request.error();
-  const boost::json::object list = answer ? body_of(*answer) : boost::json::object();
+  RETURN_IF_ERROR(answer);
+  const boost::json::object list = body_of(*answer);
+  if (!list.contains("items")) {
+    return make_error(ErrorKind::ServerError, "the API server does not list the pods");
+  }
   std::vector<boost::json::object> pods;
   for (const auto& item : json_members::array_at(list, {"items"})) {
     const auto* pod = item.if_object();

@@ -23,11 +23,10 @@ Result<boost::json::object> read_pod(const std::string& name,
                                      const std::string& account,
                                      const Countdown& time);
 
-/// The pods of that namespace, without this one; none where nobody answers in time. `selector`: of
-/// labels, encoded for a URL.
-std::vector<boost::json::object> list_other_pods(const std::string& selector,
-                                                 const std::string& account,
-                                                 const Countdown& time);
+/// The pods of that namespace, without this one. `selector`: of labels, encoded for a URL.
+Result<std::vector<boost::json::object>> list_other_pods(const std::string& selector,
+                                                         const std::string& account,
+                                                         const Countdown& time);
 
 /// The HTTP status of a merge patch. `name` may end in "/status".
 Result<int> patch_pod(const std::string& name,

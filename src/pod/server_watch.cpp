@@ -1,10 +1,10 @@
 #include "server_watch.hpp"
 
 #include "countdown.hpp"
-#include "labels/decide_labels.hpp"
 
 #include <climits>
 
+#include <algorithm>
 #include <array>
 #include <cstring>
 #include <fcntl.h>
@@ -84,7 +84,7 @@ bool ServerWatch::read_log() {
   }
   unwritten_.assign(buffer.data(), static_cast<std::size_t>(size));
   message_.add(unwritten_);
-  has_hinted_ = has_hinted_ || hints_at_new_role(unwritten_);
+  role_hint_ = std::max(role_hint_, role_hint_in(unwritten_));
   for (const SetupEvent& event : setup_.read(unwritten_)) {
     may_have_audited_ = may_have_audited_ || event.kind == SetupEvent::Kind::Started;
     notes_.note(event);

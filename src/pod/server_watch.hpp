@@ -7,6 +7,7 @@
 
 #include "countdown.hpp"
 #include "descriptor.hpp"
+#include "labels/decide_labels.hpp"
 #include "server_notes.hpp"
 #include "setup_log.hpp"
 #include "start/termination_message.hpp"
@@ -34,8 +35,8 @@ class ServerWatch {
   pollfd log_events() const;
   pollfd database_events() const { return {database_.get(), POLLIN, 0}; }
   void work();
-  /// Whether the log has done so since the last call.
-  bool has_hinted_at_new_role() { return std::exchange(has_hinted_, false); }
+  /// Of the log since the last call.
+  RoleHint take_role_hint() { return std::exchange(role_hint_, RoleHint::None); }
   const ServerNotes& notes() const { return notes_; }
   /// The server has ended: notes what it did last, and passes on the rest of its log.
   void finish();
@@ -59,7 +60,7 @@ class ServerWatch {
   std::string unwritten_;
   Countdown starting_{kLongestStart};
   bool may_have_audited_ = false;
-  bool has_hinted_ = false;
+  RoleHint role_hint_ = RoleHint::None;
 };
 
 }  // namespace baokeeper::pod

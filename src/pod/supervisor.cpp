@@ -152,7 +152,7 @@ bool Supervisor::start() {
 
 void Supervisor::hand_on(int signal) const {
   ::kill(server_, signal);
-  labeller_.wake();
+  labeller_.wake(RoleHint::MayChange);
   if (watchdog_ > 0 && (signal == SIGTERM || signal == SIGINT)) {
     ::kill(watchdog_, SIGTERM);
   }
@@ -311,9 +311,7 @@ int Supervisor::run() {
       say(system_error("cannot wait").message);
     }
     watch_.work();
-    if (watch_.has_hinted_at_new_role()) {
-      labeller_.wake();
-    }
+    labeller_.wake(watch_.take_role_hint());
     if (glance.over()) {
       volume_.glance();
       is_marked_ = is_marked_ || mark_in_use(options_.data_directory, options_.account);

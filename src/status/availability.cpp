@@ -24,7 +24,8 @@ bool awaits_leader(const api::Cluster& cluster, const Facts& facts) {
     return none_leads &&
            kube::text_at(cluster.status, {"moveIn", "waitingReason"}) == Reason("LeaderUnknown");
   }
-  return none_leads && !was_available && facts.standby.leader.empty();
+  return none_leads && !was_available && facts.silent_leader.empty() &&
+         facts.standby.leader.empty();
 }
 
 }  // namespace

@@ -77,16 +77,20 @@ bool LabelPlan::leads(const Labels& labels) {
   return active != labels.end() && active->second == "true";
 }
 
-bool hints_at_new_role(std::string_view log) {
+RoleHint role_hint_in(std::string_view log) {
+  if (log.contains("acquired lock, enabling active operation")) {
+    return RoleHint::Elected;
+  }
   constexpr auto kWords = std::to_array<std::string_view>({"post-unseal setup",
                                                            "pre-seal teardown",
-                                                           "acquired lock",
+
                                                            "leadership lost",
                                                            "stepping down",
                                                            "starting election",
                                                            "vault is unsealed",
                                                            "vault is sealed"});
-  return std::ranges::any_of(kWords, [log](std::string_view words) { return log.contains(words); });
+  const auto is_there = [log](std::string_view words) { return log.contains(words); };
+  return std::ranges::any_of(kWords, is_there) ? RoleHint::MayChange : RoleHint::None;
 }
 
 }  // namespace baokeeper::pod

@@ -44,7 +44,10 @@ class LabelPlan {
   Time keep_until_{};
 };
 
-/// Whether that piece of a server's log suggests that its role is about to change.
-bool hints_at_new_role(std::string_view log);
+enum class RoleHint : std::uint8_t { None, MayChange, Elected };
+
+/// What that piece of a server's log suggests. A wrong hint does no harm, because the server is
+/// asked, and a standby hands requests on.
+RoleHint role_hint_in(std::string_view log);
 
 }  // namespace baokeeper::pod

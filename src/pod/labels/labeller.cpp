@@ -32,6 +32,13 @@ constexpr Time kPauseAfterRefusal{5000};
 /// Clients wait for these two.
 constexpr Time kTimeToList{500};
 constexpr Time kTimeForFormerLeader{150};
+/// An API server that has just returned is slow, and refuses some requests.
+constexpr int kMostSweeps = 30;
+/// A server that has won an election calls itself a standby until its setup is over. Requests wait
+/// for that, so the Service can change meanwhile.
+constexpr Time kTimeForSetup{1500};
+/// More than all other wakes between two looks add up to.
+constexpr eventfd_t kElected = 1U << 30U;
 
 void observe_server(const Target& server, LabelPlan& plan) {
   const auto health = get_text(server, "/v1/sys/health", Countdown(kTimeForHealth));
@@ -52,13 +59,16 @@ void observe_server(const Target& server, LabelPlan& plan) {
   }
 }
 
-/// Before this pod gets the label: nodes take up a change of a Service only once a second, and
-/// every request to a dead server costs its client a timeout.
-void unlabel_dead_leaders(const WatchedConfig& config, const std::string& account) {
+/// False where one may be left.
+bool unlabel_dead_leaders(const WatchedConfig& config, const std::string& account, Time patience) {
   const auto list = list_other_pods("openbao-active%3Dtrue,openbao.org/cluster%3D" + config.cluster,
                                     account,
-                                    Countdown(kTimeToList));
-  for (const boost::json::object& pod : list) {
+                                    Countdown(patience));
+  if (!list) {
+    return false;
+  }
+  bool is_done = true;
+  for (const boost::json::object& pod : *list) {
     const std::string address(json_members::text_at(pod, {"status", "podIP"}));
     if (is_address(address) && server_answers(config.server, address, kTimeForFormerLeader)) {
       continue;
@@ -67,50 +77,81 @@ void unlabel_dead_leaders(const WatchedConfig& config, const std::string& accoun
     boost::json::object& metadata = json_members::make_at(patch, {"metadata"});
     metadata["resourceVersion"] = json_members::text_at(pod, {"metadata", "resourceVersion"});
     json_members::make_at(metadata, {"labels"})["openbao-active"] = "false";
-    // If this fails, the watchdog takes the pod out of all Services a little later.
-    [[maybe_unused]] const auto status =
-        patch_pod(std::string(json_members::text_at(pod, {"metadata", "name"})),
-                  boost::json::serialize(patch),
-                  account,
-                  Countdown(kTimeToList));
+    const auto status = patch_pod(std::string(json_members::text_at(pod, {"metadata", "name"})),
+                                  boost::json::serialize(patch),
+                                  account,
+                                  Countdown(patience));
+    is_done = is_done && status && *status == 200;
   }
+  return is_done;
 }
 
-Result<int> write_labels(const Labels& labels, const std::string& account, Time patience) {
-  boost::json::object patch;
-  json_members::make_at(patch, {"metadata"})["labels"] = boost::json::value_from(labels);
-  return patch_own_pod(boost::json::serialize(patch), account, Countdown(patience));
-}
+class LabelKeeper {
+ public:
+  LabelKeeper(WatchedConfig config, std::string account, int wakes)
+      : config_(std::move(config)), account_(std::move(account)), wakes_(wakes) {}
 
-[[noreturn]] void keep_labels(const WatchedConfig& config, const std::string& account, int wakes) {
-  LabelPlan plan;
-  Time awake_until = uptime() + kStaysAwake;
-  Time patience = kFirstWriteTime;
-  for (;;) {
-    observe_server(config.server, plan);
-    if (const auto labels = plan.due(uptime())) {
-      if (LabelPlan::leads(*labels)) {
-        unlabel_dead_leaders(config, account);
+  [[noreturn]] void run() {
+    for (;;) {
+      if (uptime() >= elected_until_) {
+        observe_server(config_.server, plan_);
       }
-      const auto status = write_labels(*labels, account, patience);
-      if (!status || *status != 200) {
-        plan.failed();
-        patience = std::min(2 * patience, kLongestWriteTime);
-        const bool is_refused = status && *status < 500;
-        Countdown(is_refused ? kPauseAfterRefusal : kPauseAfterSilence).wait(-1, 0);
-        continue;
+      if (const auto labels = plan_.due(uptime())) {
+        write(*labels);
+      } else if (sweeps_left_ > 0 && uptime() >= awake_until_) {
+        const bool is_done = unlabel_dead_leaders(config_, account_, kLongestWriteTime);
+        sweeps_left_ = is_done ? 0 : sweeps_left_ - 1;
       }
-      plan.written(*labels, uptime());
-      patience = kFirstWriteTime;
+      rest();
     }
-    const bool is_awake = uptime() < awake_until || plan.waits(uptime());
+  }
+
+ private:
+  void write(const Labels& labels) {
+    // Before this pod gets the label: nodes take up a change of a Service only once a second, and
+    // every request to a dead server costs its client a timeout.
+    const bool is_swept =
+        !LabelPlan::leads(labels) || unlabel_dead_leaders(config_, account_, kTimeToList);
+    sweeps_left_ = is_swept ? 0 : kMostSweeps;
+    boost::json::object patch;
+    json_members::make_at(patch, {"metadata"})["labels"] = boost::json::value_from(labels);
+    const auto status =
+        patch_own_pod(boost::json::serialize(patch), account_, Countdown(patience_));
+    if (status && *status == 200) {
+      plan_.written(labels, uptime());
+      patience_ = kFirstWriteTime;
+      return;
+    }
+    plan_.failed();
+    patience_ = std::min(2 * patience_, kLongestWriteTime);
+    Countdown(status && *status < 500 ? kPauseAfterRefusal : kPauseAfterSilence).wait(-1, 0);
+  }
+
+  void rest() {
+    const Time now = uptime();
+    const bool is_awake = now < awake_until_ || plan_.waits(now) || plan_.due(now);
     Countdown(is_awake ? kBetweenLooksWhenAwake : kBetweenLooksAtRest)
-        .wait(is_awake ? -1 : wakes, POLLIN);
-    if (eventfd_t count = 0; ::eventfd_read(wakes, &count) == 0) {
-      awake_until = uptime() + kStaysAwake;
+        .wait(is_awake ? -1 : wakes_, POLLIN);
+    eventfd_t count = 0;
+    if (::eventfd_read(wakes_, &count) == 0) {
+      awake_until_ = uptime() + kStaysAwake;
+    }
+    // News that has waited behind a request to Kubernetes may be out of date.
+    if (count >= kElected && !plan_.due(uptime())) {
+      plan_.observe(Role::Leader, {}, uptime());
+      elected_until_ = uptime() + kTimeForSetup;
     }
   }
-}
+
+  WatchedConfig config_;
+  std::string account_;
+  int wakes_;
+  LabelPlan plan_;
+  Time awake_until_ = uptime() + kStaysAwake;
+  Time elected_until_{};
+  Time patience_ = kFirstWriteTime;
+  int sweeps_left_ = 0;
+};
 
 }  // namespace
 
@@ -129,13 +170,13 @@ void Labeller::start(const SupervisorOptions& options) {
   process_ = ::fork();
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    keep_labels(read_watched_config(*config), options.account, wakes_.get());
+    LabelKeeper(read_watched_config(*config), options.account, wakes_.get()).run();
   }
 }
 
-void Labeller::wake() const {
-  if (wakes_) {
-    ::eventfd_write(wakes_.get(), 1);
+void Labeller::wake(RoleHint hint) const {
+  if (wakes_ && hint != RoleHint::None) {
+    ::eventfd_write(wakes_.get(), hint == RoleHint::Elected ? kElected : 1);
   }
 }
 

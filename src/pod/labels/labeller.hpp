@@ -4,6 +4,7 @@
 #pragma once
 
 #include "../descriptor.hpp"
+#include "decide_labels.hpp"
 
 #include "baokeeper/pod/supervisor.hpp"
 
@@ -23,7 +24,7 @@ class Labeller {
   /// Does nothing outside a pod, without notes, or for a command without "-config=FILE".
   void start(const SupervisorOptions& options);
   /// The server's role may be about to change, so it is asked more often. It never blocks.
-  void wake() const;
+  void wake(RoleHint hint) const;
   /// A child of the supervisor has ended.
   void ended(pid_t child) { process_ = child == process_ ? 0 : process_; }
 

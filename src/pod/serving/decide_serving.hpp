@@ -22,8 +22,8 @@ inline constexpr std::chrono::seconds kTimeToConfirm{4};
 /// A server whose own disk has stalled offers to lead only so much later. Shared storage comes back
 /// volume by volume, and the leader's gets as long as if it had stalled alone.
 inline constexpr std::chrono::seconds kTimeAfterOwnStall = kTimeToFail + kTimeToConfirm;
-/// After which a killed leader starts again: an election takes up to 24 s with OpenBao's own
-/// timings.
+/// After which a killed leader starts again at the latest: an election takes up to 24 s with
+/// OpenBao's own timings.
 inline constexpr std::chrono::seconds kTimeToSitOut{25};
 inline constexpr std::chrono::minutes kBetweenKills{10};
 

@@ -113,9 +113,11 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
   if (const auto role = contact.role.collect(now)) {
     contact.index = role->starts_with("leader") ? std::stoull(role->substr(role->find(' '))) : 0;
   }
-  for (Check* source : {&contact.lookup, &contact.marking}) {
+  for (Check* source : {&contact.lookup, &contact.reading, &contact.marking}) {
     const auto result = source->collect(now);
-    if (result && source == &contact.marking) {
+    if (result && source == &contact.lookup) {
+      contact.dns_answered = !result->empty();
+    } else if (result && source == &contact.marking) {
       contact.api_answered = *result != kFailed;
     }
     const std::string address = result && *result != kFailed ? *result : "";
@@ -140,6 +142,14 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
   if (is_silent || contact.address.empty()) {
     contact.lookup.repeat(
         now, period_after(heard.silent), [&] { return address_of_peer(contact.member.host); });
+  }
+  // Either of DNS and the API server is enough to find a new pod.
+  const bool dns_fails = !contact.dns_answered || contact.lookup.waiting(now) >= kKnockTimeout;
+  if (heard.unreachable >= kTimeToLose && dns_fails && knows_own_pod()) {
+    contact.reading.repeat(now, std::max<Elapsed>(period_after(heard.silent), kApiTimeout), [&] {
+      const auto pod = read_pod(heard.name, account_, Countdown(kApiTimeout));
+      return std::string(pod ? json_members::text_at(*pod, {"status", "podIP"}) : "");
+    });
   }
   // Datagrams may be blocked, and pods of earlier releases do not answer these.
   if (is_silent && !contact.address.empty()) {

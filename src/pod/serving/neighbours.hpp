@@ -47,11 +47,12 @@ class Neighbours {
     Elapsed reached_at{};  // ... or from its server
     Elapsed refused_at{};
     bool passes = false;
+    bool dns_answered = true;
     bool api_answered = true;  // when the pod was last to be marked
     std::uint64_t index = 0;   // only a leader has one
     std::string address{};
     Descriptor socket{};
-    Check lookup{}, knock{}, role{}, marking{};
+    Check lookup{}, reading{}, knock{}, role{}, marking{};
   };
 
   void follow(const std::vector<Member>& members, Elapsed now);

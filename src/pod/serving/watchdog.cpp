@@ -258,7 +258,22 @@ void sit_out_election(const SupervisorOptions& options) {
   }
   // Process 1 gets no signal that it does not ask for.
   const auto before = std::signal(SIGTERM, [](int) { ::_exit(0); });
-  Countdown(kTimeToSitOut - *killed).wait(-1, 0);
+  const auto on_pipe = std::signal(SIGPIPE, SIG_IGN);  // OpenSSL writes without MSG_NOSIGNAL
+  const std::string config_file = config_file_of(options.command);
+  const auto config = read_file(config_file);
+  const auto leads = [server =
+                          read_watched_config(config ? *config : "").server](const auto& peer) {
+    Target other = server;
+    other.host = peer.second.address;
+    return measure_role(other).starts_with("leader");
+  };
+  // While Services cannot change, the clients of this server wait for it to hand their requests on.
+  const PeerAddresses peers = peers_in_file(hosts_beside(config_file));
+  const Countdown longest(kTimeToSitOut - *killed);
+  while (!longest.over() && std::ranges::none_of(peers, leads)) {
+    Countdown(kTick).wait(-1, 0);
+  }
+  std::signal(SIGPIPE, on_pipe);
   std::signal(SIGTERM, before);
 }
 

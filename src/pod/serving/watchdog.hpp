@@ -18,7 +18,7 @@ namespace baokeeper::pod {
 pid_t start_watchdog(const SupervisorOptions& options, pid_t server);
 
 /// Before the server starts. One that was killed a moment ago has the longest log, and would win
-/// the election with the same disk or device.
+/// the election with the same disk or device. So it waits until another server leads.
 void sit_out_election(const SupervisorOptions& options);
 
 }  // namespace baokeeper::pod

@@ -15,7 +15,7 @@ namespace baokeeper::workload {
 inline constexpr std::chrono::seconds kBetweenLeaderChecks{8};
 /// A cluster is Ready for so long after a server has last said that it leads. An election takes
 /// less.
-inline constexpr std::chrono::seconds kLeaderPatience{15};
+inline constexpr std::chrono::seconds kLeaderPatience{12};
 
 /// Sets Facts::unled, and asks for the pass in which that may change.
 void note_missing_leader(Pass& pass);

@@ -14,7 +14,7 @@ from dev.stage.more_nodes import nodes
 from dev.stage.waiting import until
 
 OUTAGE_SECONDS = 70
-# The operator gives up the Jobs on a node that has really died 20 s after Kubernetes has noticed.
+# The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
 
 

@@ -82,10 +82,11 @@ TEST_F(LabelsTest, AWriteWithoutAnAnswerMayHaveBeenApplied) {
 }
 
 TEST(LabelHints, ComeFromElectionsAndNotFromADeadPeer) {
-  EXPECT_TRUE(
-      hints_at_new_role("[WARN]  storage.raft: heartbeat timeout reached, starting election"));
-  EXPECT_TRUE(hints_at_new_role(R"({"@message":"post-unseal setup complete","@module":"core"})"));
-  EXPECT_FALSE(hints_at_new_role("[ERROR] storage.raft: failed to heartbeat to: peer=c-1"));
+  EXPECT_EQ(role_hint_in("[WARN]  storage.raft: heartbeat timeout reached, starting election"),
+            RoleHint::MayChange);
+  EXPECT_EQ(role_hint_in(R"({"@message":"acquired lock, enabling active operation"})"),
+            RoleHint::Elected);
+  EXPECT_EQ(role_hint_in("[ERROR] storage.raft: failed to heartbeat to: peer=c-1"), RoleHint::None);
 }
 
 }  // namespace labels_test
