@@ -6,6 +6,8 @@ Every wait has an end. A figure that is PATIENCE_SECONDS or more says that it wa
 import contextlib
 import dataclasses
 import itertools
+import os
+import signal
 import threading
 import time
 from collections.abc import Callable
@@ -22,6 +24,7 @@ from dev.stage.clients.writer import Writer
 from dev.stage.waiting import TimedOut, until
 
 PATIENCE_SECONDS, QUIET_SECONDS, LOOK_SECONDS = 30, 2, 0.25
+HANG_SECONDS = 10  # Go reads /etc/hosts at most every five seconds
 ACTIVE = "-active"
 
 
@@ -73,6 +76,15 @@ class Known(Servers):
 def crashes(known: Known, leader: str) -> None:
     """Its whole container, so that only the kubelet can start it again."""
     node.kill(node.running_now(known.pods[leader]))
+
+
+def hangs_and_crashes(known: Known, leader: str) -> None:
+    """Its pod neither answers nor refuses for a while, as when its node is short of memory."""
+    first = node.running_now(known.pods[leader])
+    for process in (first, *node.children(first)):
+        os.kill(process, signal.SIGSTOP)
+    time.sleep(HANG_SECONDS)
+    node.kill(first)
 
 
 def steps_down(known: Known, leader: str) -> None:

@@ -9,6 +9,8 @@ namespace {
 constexpr std::chrono::seconds kTimeToReport{20};
 /// Without a majority nobody marks any pod, so the operator learns of it only from the report.
 constexpr std::chrono::seconds kTimeToReportAlone{5};
+/// After three greetings without an answer, DNS may know a better address.
+constexpr Elapsed kTimeToDoubt{1900};
 
 bool has_voters(const Neighbourhood& site) {
   return site.votes || std::ranges::any_of(site.others, &Neighbour::votes);
@@ -35,6 +37,12 @@ bool gives_up(const Neighbourhood& site, const Neighbour& other) {
   // A leader that is cut off may not have noticed that yet, and would give up the next leader.
   return other.unreachable >= kTimeToLose && (site.leads || !has_voters(site)) &&
          reaches_majority(site);
+}
+
+bool keeps_address(const Neighbourhood& site, const Neighbour& other) {
+  // One question to a silent DNS holds up all of OpenBao's later connections to that name for half
+  // a minute, because Go lets them wait for the same answer.
+  return other.silent < kTimeToDoubt || !site.dns_answers;
 }
 
 bool leaves_services(const Neighbourhood& site, const Fault& fault) {

@@ -29,6 +29,7 @@ struct Neighbourhood {
   bool votes = true;
   bool leads = false;
   std::vector<Neighbour> others{};
+  bool dns_answers = false;  // asked only while somebody is silent
 };
 
 /// Of the site's voters, or of its servers where none votes, as at a standby.
@@ -36,6 +37,9 @@ bool reaches_majority(const Neighbourhood& site);
 
 /// Whether this pod takes that one out of the Services.
 bool gives_up(const Neighbourhood& site, const Neighbour& other);
+
+/// Whether this pod's server finds that one at its last address (peer_hosts.hpp), and not by DNS.
+bool keeps_address(const Neighbourhood& site, const Neighbour& other);
 
 /// Whether this server, which has that fault, stops being Ready.
 bool leaves_services(const Neighbourhood& site, const Fault& fault);

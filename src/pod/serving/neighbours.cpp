@@ -24,8 +24,6 @@ constexpr int kApiTries = 3;
 constexpr std::chrono::seconds kSilenceIsNews{30};
 constexpr std::chrono::seconds kAfterTheNews{10};
 constexpr std::chrono::seconds kClockSkew{5};
-/// After three greetings without an answer, DNS may know a better address.
-constexpr Elapsed kTimeToDoubt{1900};
 
 Elapsed period_after(Elapsed silence) {
   return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
@@ -116,7 +114,7 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
   for (Check* source : {&contact.lookup, &contact.reading, &contact.marking}) {
     const auto result = source->collect(now);
     if (result && source == &contact.lookup) {
-      contact.dns_answered = !result->empty();
+      contact.dns_knows_it = !result->empty();
     } else if (result && source == &contact.marking) {
       contact.api_answered = *result != kFailed;
     }
@@ -144,7 +142,7 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
         now, period_after(heard.silent), [&] { return address_of_peer(contact.member.host); });
   }
   // Either of DNS and the API server is enough to find a new pod.
-  const bool dns_fails = !contact.dns_answered || contact.lookup.waiting(now) >= kKnockTimeout;
+  const bool dns_fails = !site_.dns_answers || !contact.dns_knows_it;
   if (heard.unreachable >= kTimeToLose && dns_fails && knows_own_pod()) {
     contact.reading.repeat(now, std::max<Elapsed>(period_after(heard.silent), kApiTimeout), [&] {
       const auto pod = read_pod(heard.name, account_, Countdown(kApiTimeout));
@@ -174,6 +172,25 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
   }
 }
 
+/// It asks for the headless Service, because /etc/hosts would answer for a pod.
+void Neighbours::check_dns(Elapsed now) {
+  const auto result = dns_.collect(now);
+  std::optional<Elapsed> latest_silence;
+  for (const Neighbour& other : site_.others) {
+    if (other.silent >= kBetweenKnocks) {
+      latest_silence = std::min(other.silent, latest_silence.value_or(other.silent));
+    }
+  }
+  site_.dns_answers = latest_silence && dns_.waiting(now) < kKnockTimeout &&
+                      (result ? !result->empty() : site_.dns_answers);
+  if (latest_silence) {
+    const std::string& host = contacts_.begin()->second.member.host;
+    dns_.repeat(now, period_after(*latest_silence), [&host] {
+      return address_of_peer(host.substr(host.find('.') + 1));
+    });
+  }
+}
+
 void Neighbours::check_isolation(Elapsed now) {
   const auto result = isolation_.collect(now);
   // Raft's word counts for more than ours.
@@ -196,6 +213,7 @@ void Neighbours::tick(const std::vector<Member>& members, bool leads, Elapsed no
   for (auto& [name, contact] : contacts_) {
     site_.others.push_back(listen(contact, now));
   }
+  check_dns(now);
   for (const Neighbour& other : site_.others) {
     ask(contacts_.at(other.name), other, now);
   }
@@ -208,16 +226,11 @@ std::string Neighbours::way_to(const Member& member) const {
                                                                        : contact->second.address;
 }
 
-PeerAddresses Neighbours::addresses(Elapsed now) const {
+PeerAddresses Neighbours::addresses() const {
   PeerAddresses found = earlier_;
-  for (const auto& [name, contact] : contacts_) {
-    // A pod whose container restarts refuses the greeting. So does a stranger that has got the
-    // address, which is why that counts only for a while.
-    const bool restarts =
-        now - contact.refused_at < kTimeToDoubt && now - contact.heard_at < kSilenceIsNews;
-    if (!contact.address.empty()) {
-      found[contact.member.host] = {contact.address,
-                                    now - contact.heard_at < kTimeToDoubt || restarts};
+  for (const Neighbour& other : site_.others) {
+    if (const Contact& contact = contacts_.at(other.name); !contact.address.empty()) {
+      found[contact.member.host] = {contact.address, keeps_address(site_, other)};
     }
   }
   return found;

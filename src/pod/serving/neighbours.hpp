@@ -32,7 +32,7 @@ class Neighbours {
   const Neighbourhood& site() const { return site_; }
   /// Its address where that is known, else its host name.
   std::string way_to(const Member& member) const;
-  PeerAddresses addresses(Elapsed now) const;
+  PeerAddresses addresses() const;
   /// What the leader says that it has applied; 0 while no leader answers.
   std::uint64_t leader_index(Elapsed now) const;
   /// Somebody has just stopped answering, so who leads may be about to change.
@@ -47,7 +47,7 @@ class Neighbours {
     Elapsed reached_at{};  // ... or from its server
     Elapsed refused_at{};
     bool passes = false;
-    bool dns_answered = true;
+    bool dns_knows_it = true;
     bool api_answered = true;  // when the pod was last to be marked
     std::uint64_t index = 0;   // only a leader has one
     std::string address{};
@@ -58,6 +58,7 @@ class Neighbours {
   void follow(const std::vector<Member>& members, Elapsed now);
   static Neighbour listen(Contact& contact, Elapsed now);
   void ask(Contact& contact, const Neighbour& heard, Elapsed now) const;
+  void check_dns(Elapsed now);
   void check_isolation(Elapsed now);
 
   std::string account_;
@@ -66,7 +67,7 @@ class Neighbours {
   PeerAddresses earlier_;                    // until the members are known
   std::map<std::string, Contact> contacts_;  // by name
   Elapsed in_majority_at_{};
-  Check isolation_;
+  Check dns_, isolation_;
   bool cut_off_ = false;
 };
 

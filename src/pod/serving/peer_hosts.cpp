@@ -38,7 +38,7 @@ std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers)
   std::string text(hosts.substr(0, hosts.find(kPeersHeading)));
   text += kPeersHeading;
   for (const auto& [host, peer] : peers) {
-    text += fmt::format("{}{} {}\n", peer.is_confirmed ? ' ' : '#', peer.address, host);
+    text += fmt::format("{}{} {}\n", peer.is_used ? ' ' : '#', peer.address, host);
   }
   text.resize(std::max(text.size(), hosts.size()), '\n');
   return text;

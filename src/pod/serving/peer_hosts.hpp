@@ -1,8 +1,8 @@
 // The server's /etc/hosts, which is a file beside its configuration. Raft knows servers by name,
 // and a standby opens its first connection to another standby only in an election. DNS may have
 // died with the leader's node, or be unable to start without the API server. So the file has the
-// address of each member at this site for as long as that is known to be right. The last address of
-// any other stands there as a comment, for the next container. Pure.
+// address of each member at this site, unless that member is silent and DNS may know better. Then
+// its last address stands there as a comment, for the next container. Pure.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@ namespace baokeeper::pod {
 
 struct PeerAddress {
   std::string address;
-  bool is_confirmed = false;
+  bool is_used = false;
   bool operator==(const PeerAddress&) const = default;
 };
 

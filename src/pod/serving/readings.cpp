@@ -154,6 +154,9 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election)
   const Target& server = config_.server;
   const Elapsed between_roles = !unsealed_ || election ? kInTrouble : period;
   role_check_.repeat(now, between_roles, [&server] { return measure_role(server); });
+  // The pod is Ready as soon as it is unsealed, and has to know the other servers by then.
+  const Elapsed between_lists = now - began_ < kTimeToFailInDoubt ? kInTrouble : period;
+  member_check_.repeat(now, between_lists, [this] { return list_members(places_.front().path); });
   if (!unsealed_ || ending) {
     return;
   }
@@ -169,9 +172,6 @@ void Readings::start_checks(Elapsed now, bool asked, bool ending, bool election)
   if (doubts_collectors()) {
     collector_check_.repeat(now, period, [this] { return measure_collectors(config_.collectors); });
   }
-  // The pod is Ready within seconds, and has to know the other servers by then.
-  const Elapsed between_lists = now - began_ < kTimeToFailInDoubt ? kInTrouble : period;
-  member_check_.repeat(now, between_lists, [this] { return list_members(places_.front().path); });
   if (config_.has_remote_seal && leads_) {
     const Elapsed between = seal_failures_ > 0 ? kBetweenFailedSealChecks
                             : suspect          ? kAtRest

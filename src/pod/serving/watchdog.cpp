@@ -173,7 +173,7 @@ void Watchdog::write_hosts(Elapsed now) {
   if (hosts_writing_.collect(now) == kFailed) {
     in_hosts_.clear();
   }
-  const PeerAddresses peers = neighbours_.addresses(now);
+  const PeerAddresses peers = neighbours_.addresses();
   if (hosts_writing_.waiting(now) > Elapsed{} || peers == in_hosts_) {
     return;
   }

@@ -46,14 +46,14 @@ class KubernetesAway(WorkersStory, StoreStory):
         self.assertLess(max(seen.own_address, seen.active), elections.PATIENCE_SECONDS, known.describe())
         return seen
 
-    def play_elections(self, name, fault):
+    def play_elections(self, name, fault, crash):
         """No operator runs, so the pods alone write the labels."""
         known = self.create()
         self.wait_labels(known)
         before = known.processes()
         with installation.away():
             with during(fault, DNS_SILENT):
-                held = [self.elect(known, name, lose) for lose in (elections.crashes, elections.steps_down)]
+                held = [self.elect(known, name, lose) for lose in (crash, elections.steps_down)]
                 if known.leader() == held[0].former:  # its labels from before the outage would be right
                     held.append(self.elect(known, f"{name}_again", elections.steps_down))
                 known.wait_following(60)
@@ -68,10 +68,10 @@ class KubernetesAway(WorkersStory, StoreStory):
         self.assertEqual([write for seen in held for write in seen.lost()], [])
 
     def test_elections_while_the_api_server_refuses(self):
-        self.play_elections("refusing", API_REFUSES)
+        self.play_elections("refusing", API_REFUSES, elections.crashes)
 
     def test_elections_while_the_api_server_is_silent(self):
-        self.play_elections("silent", API_SILENT)
+        self.play_elections("silent", API_SILENT, elections.hangs_and_crashes)
 
     def wait_called_dead(self):
         """Until an operator is at work and has to see that."""

@@ -49,6 +49,14 @@ TEST(Neighbours, AtAStandbyTheMajorityOfItsServersDoes) {
   EXPECT_FALSE(gives_up_last(site));
 }
 
+TEST(Neighbours, AnAddressIsGivenUpOnlyWhileDnsAnswers) {
+  Neighbourhood site = follower({});
+  EXPECT_TRUE(keeps_address(site, dead("c-2", std::chrono::hours{1})));
+  site.dns_answers = true;
+  EXPECT_TRUE(keeps_address(site, dead("c-2", seconds{1})));
+  EXPECT_FALSE(keeps_address(site, dead("c-2", seconds{2})));
+}
+
 TEST(Neighbours, AServerLeavesOnlyForOneThatDoesBetter) {
   for (const Fault& fault : {kStalledDisk, kHungAudit}) {
     EXPECT_TRUE(leaves_services(follower({sick("c-1"), well("c-2")}), fault));
