@@ -108,11 +108,6 @@ class LabelKeeper {
 
  private:
   void write(const Labels& labels) {
-    // Before this pod gets the label: nodes take up a change of a Service only once a second, and
-    // every request to a dead server costs its client a timeout.
-    const bool is_swept =
-        !LabelPlan::leads(labels) || unlabel_dead_leaders(config_, account_, kTimeToList);
-    sweeps_left_ = is_swept ? 0 : kMostSweeps;
     boost::json::object patch;
     json_members::make_at(patch, {"metadata"})["labels"] = boost::json::value_from(labels);
     const auto status =
@@ -120,6 +115,11 @@ class LabelKeeper {
     if (status && *status == 200) {
       plan_.written(labels, uptime());
       patience_ = kFirstWriteTime;
+      // Only now, so that the Service is never empty. kube-proxy would refuse every connection for
+      // a second, and lose those that begin while it changes its rules back.
+      const bool is_swept =
+          !LabelPlan::leads(labels) || unlabel_dead_leaders(config_, account_, kTimeToList);
+      sweeps_left_ = is_swept ? 0 : kMostSweeps;
       return;
     }
     plan_.failed();

@@ -679,11 +679,11 @@ async::Task<async::TimePoint> PodWorker::publish_labels(const Server& server) {
   if (labels && !gone_ && (is_silent() || server.lacks_kubernetes)) {
     labeller_.failed();
   } else if (labels && !gone_) {
-    if (!server.config.service_registration && pod::LabelPlan::leads(*labels)) {
-      co_await unlabel_dead_leaders(server);
-    }
     const bool is_written = co_await write_labels(ref(), *labels);
     is_written ? labeller_.written(*labels, kubelet_.clock_.now()) : labeller_.failed();
+    if (is_written && !server.config.service_registration && pod::LabelPlan::leads(*labels)) {
+      co_await unlabel_dead_leaders(server);
+    }
   }
   co_return labeller_.next_look(kubelet_.clock_.now());
 }
