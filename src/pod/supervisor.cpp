@@ -11,6 +11,7 @@
 #include "server_watch.hpp"
 #include "serving/server_files.hpp"
 #include "serving/watchdog.hpp"
+#include "start/first_hosts.hpp"
 #include "start/server_start.hpp"
 #include "start/start_order.hpp"
 #include "start/trial_start.hpp"
@@ -364,6 +365,7 @@ int supervise(const SupervisorOptions& options) {
   }
   await_start(options, name, space);
   sit_out_election(options);
+  fill_first_hosts(options);
   make_audit_files(audit_files_in_environment());
   const Signals signals;
   // Orphans come to us even where we are not process 1 (shareProcessNamespace).

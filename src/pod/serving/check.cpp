@@ -1,5 +1,7 @@
 #include "check.hpp"
 
+#include "../countdown.hpp"
+
 #include <array>
 #include <csignal>
 #include <fcntl.h>
@@ -55,6 +57,18 @@ std::optional<std::string> Check::collect(Elapsed now) {
     text_.append(buffer.data(), static_cast<std::size_t>(size));
   }
   return std::nullopt;
+}
+
+std::string Check::within(Elapsed patience, const std::function<std::string()>& work) {
+  Check check;
+  check.repeat({}, {}, work);
+  const Countdown time(patience);
+  while (check.result_ && time.wait(check.result_.get(), POLLIN)) {
+    if (auto result = check.collect({})) {
+      return std::move(*result);
+    }
+  }
+  return {};
 }
 
 bool Check::was_prompt(Elapsed now) const {

@@ -1,6 +1,6 @@
 // One thing that the watchdog finds out again and again, each time in a child process: a write to a
 // disk that hangs cannot be interrupted, and the watchdog has to go on. At most one child is
-// under way. REQUIRES: SIGCHLD is ignored, because nobody reaps the children.
+// under way. REQUIRES: SIGCHLD is ignored, or the caller reaps all children.
 #pragma once
 
 #include "../descriptor.hpp"
@@ -19,6 +19,9 @@ class Check {
   void repeat(Elapsed now, Elapsed period, const std::function<std::string()>& work);
   /// What `work` gave, once its child has ended. "" of one that crashed.
   std::optional<std::string> collect(Elapsed now);
+
+  /// Runs `work` once, and waits for it. "" if it takes longer.
+  static std::string within(Elapsed patience, const std::function<std::string()>& work);
 
   /// How long the child has been under way; zero where none is.
   Elapsed waiting(Elapsed now) const { return result_ ? now - began_ : Elapsed{}; }

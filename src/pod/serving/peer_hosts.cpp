@@ -1,12 +1,16 @@
 #include "peer_hosts.hpp"
 
+#include "../atomic_file.hpp"
 #include "../health_request.hpp"
 #include "server_files.hpp"
+
+#include "baokeeper/base/json.hpp"
 
 #include <fmt/format.h>
 
 #include <algorithm>
 #include <filesystem>
+#include <fstream>
 #include <sstream>
 
 namespace baokeeper::pod {
@@ -42,6 +46,30 @@ std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers)
   }
   text.resize(std::max(text.size(), hosts.size()), '\n');
   return text;
+}
+
+PeerAddresses peers_among(const std::vector<boost::json::object>& pods, std::string_view domain) {
+  PeerAddresses peers;
+  for (const boost::json::object& pod : pods) {
+    const std::string address(json_members::text_at(pod, {"status", "podIP"}));
+    const auto name = json_members::text_at(pod, {"spec", "hostname"});
+    if (is_address(address) &&
+        json_members::text_at(pod, {"spec", "subdomain"}) == domain.substr(0, domain.find('.'))) {
+      peers[fmt::format("{}.{}", name, domain)] = {address, true};
+    }
+  }
+  return peers;
+}
+
+PeerAddresses peers_in_file(const std::string& hosts_file) {
+  const auto hosts = read_file(hosts_file);
+  return hosts ? peers_in_hosts(*hosts) : PeerAddresses();
+}
+
+bool write_peers(const std::string& hosts_file, const PeerAddresses& peers) {
+  const auto before = read_file(hosts_file);
+  std::fstream file(hosts_file, std::ios::in | std::ios::out);
+  return before && file << hosts_with_peers(*before, peers) << std::flush;
 }
 
 }  // namespace baokeeper::pod

@@ -2,12 +2,15 @@
 // and a standby opens its first connection to another standby only in an election. DNS may have
 // died with the leader's node, or be unable to start without the API server. So the file has the
 // address of each member at this site, unless that member is silent and DNS may know better. Then
-// its last address stands there as a comment, for the next container. Pure.
+// its last address stands there as a comment, for the next container.
 #pragma once
+
+#include <boost/json.hpp>
 
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 namespace baokeeper::pod {
 
@@ -28,5 +31,12 @@ PeerAddresses peers_in_hosts(std::string_view hosts);
 /// `hosts` with these peers in place of those that it has. It is never shorter than before, because
 /// the file is mounted by itself and read at any moment, so it can only be overwritten.
 std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers);
+
+/// What DNS would say of these pods. `domain`: the name of the headless Service.
+PeerAddresses peers_among(const std::vector<boost::json::object>& pods, std::string_view domain);
+
+PeerAddresses peers_in_file(const std::string& hosts_file);
+/// False where that has failed.
+bool write_peers(const std::string& hosts_file, const PeerAddresses& peers);
 
 }  // namespace baokeeper::pod

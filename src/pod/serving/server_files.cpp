@@ -86,6 +86,9 @@ WatchedConfig read_watched_config(std::string_view config) {
       }
       if (word == "cluster_name") {
         found.cluster = value;
+      } else if (word == "cluster_addr") {
+        const std::string_view rest = value.substr(value.find('.') + 1);
+        found.domain = rest.substr(0, rest.find(':'));
       }
       found.has_remote_seal |= word == "seal" && value != "static";
       found.forwards_reads |= word == "disable_standby_reads" && line.ends_with("= true");

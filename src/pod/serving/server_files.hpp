@@ -19,7 +19,8 @@ struct AuditFile {
 
 struct WatchedConfig {
   std::string cluster;
-  Target server;  // over the loopback address
+  std::string domain;  // of the servers' names: the name of their headless Service
+  Target server;       // over the loopback address
   std::vector<AuditFile> audit_files;
   std::vector<std::string> network_devices;  // of audit, by their paths in sys/audit
   std::vector<Target> collectors;            // of those devices, if every device writes by TCP

@@ -14,7 +14,6 @@
 #include <cstdio>
 #include <cstdlib>
 #include <filesystem>
-#include <fstream>
 #include <sys/prctl.h>
 
 namespace baokeeper::pod {
@@ -36,11 +35,6 @@ bool got_sigterm() {
   sigaddset(&wanted, SIGTERM);
   const timespec no_time{};
   return ::sigtimedwait(&wanted, nullptr, &no_time) == SIGTERM;
-}
-
-PeerAddresses peers_in_file(const std::string& hosts_file) {
-  const auto hosts = read_file(hosts_file);
-  return hosts ? peers_in_hosts(*hosts) : PeerAddresses();
 }
 
 class Watchdog {
@@ -72,7 +66,7 @@ class Watchdog {
   void tick(Elapsed now);
   /// Asks the other voters, and gives why the leader may not be killed.
   std::string ask_about_kill(Elapsed now);
-  void kill_leader(const std::string& cause, Elapsed now);
+  void kill_leader(const std::string& cause);
   void note(const Findings& found, Elapsed now);
   void write_hosts(Elapsed now);
 
@@ -136,18 +130,13 @@ std::string Watchdog::ask_about_kill(Elapsed now) {
 
 /// The container ends with the server, so the note comes first. It is not waited for: it may be on
 /// the disk that hangs.
-void Watchdog::kill_leader(const std::string& cause, Elapsed now) {
+void Watchdog::kill_leader(const std::string& cause) {
   announce_kill(peer_answers_);
   log_without_waiting("the leader is killed, so that another server can lead");
-  Check noting;
-  noting.repeat(now, {}, [this, &cause] {
+  Check::within(kTick, [this, &cause] {
     notes_.note_leader_killed(cause);
     return std::string();
   });
-  const Countdown time(kTick);
-  while (!noting.collect(now) && !time.over()) {
-    Countdown(kTick / 50).wait(-1, 0);
-  }
   ::kill(server_, SIGKILL);
   ending_ = killed_ = true;
 }
@@ -179,10 +168,7 @@ void Watchdog::write_hosts(Elapsed now) {
   }
   in_hosts_ = peers;
   hosts_writing_.repeat(now, {}, [this] {
-    const auto before = read_file(hosts_file_);
-    std::fstream file(hosts_file_, std::ios::in | std::ios::out);
-    const bool done = before && file << hosts_with_peers(*before, in_hosts_) << std::flush;
-    return std::string(done ? kPassed : kFailed);
+    return std::string(write_peers(hosts_file_, in_hosts_) ? kPassed : kFailed);
   });
 }
 
@@ -206,7 +192,7 @@ void Watchdog::tick(Elapsed now) {
   } else if (fault && readings_.leads() && fault->needs_kill) {
     const std::string why_not = ask_about_kill(now);
     if (fault->confirmed && why_not.empty()) {
-      kill_leader(fault->cause, now);
+      kill_leader(fault->cause);
     } else if (fault->confirmed) {
       text += ". It leads, and is not killed, because " + why_not;
     }

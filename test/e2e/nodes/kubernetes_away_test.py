@@ -14,6 +14,7 @@ from dev.stage.more_nodes import nodes
 from dev.stage.waiting import until
 
 OUTAGE_SECONDS = 70
+NEW_POD_SECONDS = 10  # a question to a silent DNS costs twice as much, or more
 # The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
 
@@ -72,6 +73,20 @@ class KubernetesAway(WorkersStory, StoreStory):
 
     def test_elections_while_the_api_server_is_silent(self):
         self.play_elections("silent", API_SILENT, elections.hangs_and_crashes)
+
+    def test_a_new_pod_without_dns(self):
+        """It hands requests on, and takes part in an election, as soon as it is Ready."""
+        known = self.create()
+        name = next(name for name in known.pods if name != known.leader())
+        uid = known.pods[name]["metadata"]["uid"]
+        with during(DNS_SILENT):
+            api.delete("Pod", self.namespace, name)
+            until("the new pod", lambda: any(is_ready(pod) for pod in self.vault.pods() if pod["metadata"]["name"] == name and pod["metadata"]["uid"] != uid))
+            known = elections.Known(self.vault)
+            until("a write at the new server", lambda: self.vault.write(known.service(name), "new", "yes"), NEW_POD_SECONDS)
+            known.wait_following(60)
+            self.assertLess(self.elect(known, "new_pod", elections.crashes).own_address, NEW_POD_SECONDS)
+        known.wait_back()
 
     def wait_called_dead(self):
         """Until an operator is at work and has to see that."""

@@ -8,7 +8,7 @@ namespace peer_hosts_test {
 constexpr std::string_view kOfKubelet =
     "127.0.0.1\tlocalhost\n10.0.0.7\tc-0.c.ns.svc.cluster.local\tc-0\n";
 
-TEST(PeerHosts, OnlyConfirmedAddressesResolveAndAllAreRemembered) {
+TEST(PeerHosts, OnlyUsedAddressesResolveAndAllAreRemembered) {
   const PeerAddresses peers{{"c-1.c.ns.svc", {"10.0.0.8", true}},
                             {"c-2.c.ns.svc", {"fd00::9", false}}};
   const std::string hosts = hosts_with_peers(kOfKubelet, peers);
@@ -24,6 +24,16 @@ TEST(PeerHosts, NothingIsLeftOfAServerThatHasGone) {
   EXPECT_EQ(after.size(), before.size()) << "it is written over the other";
   EXPECT_FALSE(after.contains("c-1"));
   EXPECT_EQ(hosts_with_peers(after, peers_in_hosts(before)), before);
+}
+
+TEST(PeerHosts, OnlyPodsOfTheHeadlessServiceHaveNames) {
+  const auto pod = [](std::string_view name, std::string_view service, std::string_view address) {
+    return boost::json::object{{"spec", {{"hostname", name}, {"subdomain", service}}},
+                               {"status", {{"podIP", address}}}};
+  };
+  EXPECT_EQ(peers_among({pod("c-1", "c", "10.0.0.8"), pod("c-2", "c", ""), pod("", "", "10.0.0.9")},
+                        "c.ns.svc"),
+            (PeerAddresses{{"c-1.c.ns.svc", {"10.0.0.8", true}}}));
 }
 
 }  // namespace peer_hosts_test

@@ -153,6 +153,7 @@ TEST(Serving, TheConfigurationNamesTheServerAndItsAuditFiles) {
   const WatchedConfig found = read_watched_config(R"(seal "transit" {
   file_path = "/not/of/a/device"
 }
+cluster_addr = "https://c-0.c.ns.svc:8201"
 listener "tcp" {
   tls_cert_file = "/etc/bao/tls/tls.crt"
 }
@@ -170,6 +171,7 @@ audit "http" "collector" {
 }
 )");
   EXPECT_TRUE(found.server.tls && found.has_remote_seal);
+  EXPECT_EQ(found.domain, "c.ns.svc");
   EXPECT_THAT(found.network_devices, ElementsAre("collector"));
   EXPECT_THAT(found.audit_files, ElementsAre(AuditFile{"kept", "/bao/data/audit.log"}));
   EXPECT_TRUE(found.collectors.empty());  // a request can pass without one

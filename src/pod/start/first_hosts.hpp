@@ -1,0 +1,14 @@
+// Fills a new pod's /etc/hosts (serving/peer_hosts.hpp) before its server starts, if DNS does not
+// answer. The watchdog would be too late: the server's first question to a silent DNS holds up its
+// connections to that name for half a minute.
+#pragma once
+
+#include "baokeeper/pod/supervisor.hpp"
+
+namespace baokeeper::pod {
+
+/// It waits for two seconds at most. A container's restart waits for nothing, because the file
+/// outlives the container.
+void fill_first_hosts(const SupervisorOptions& options);
+
+}  // namespace baokeeper::pod
