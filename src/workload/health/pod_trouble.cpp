@@ -87,6 +87,13 @@ std::string out_of_memory_message(const PodView& pod) {
                      pod.memory_limit);
 }
 
+/// Memory can run out, and a seal can fail to answer, long after a start.
+bool has_outlived_crashes(const PodView& pod, WallTime now) {
+  const auto started = parse_rfc3339(pod.started_at);
+  return pod.running && started && now - *started >= std::chrono::minutes{1} &&
+         pod.end_reason.empty() && !cannot_unseal(pod);
+}
+
 }  // namespace
 
 bool fails_requests(const PodView& pod) {
@@ -98,7 +105,8 @@ bool cannot_unseal(const PodView& pod) {
 }
 
 Reason pod_trouble(const PodView& pod, WallTime now) {
-  const bool keeps_ending = pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0;
+  const bool keeps_ending =
+      pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0 && !has_outlived_crashes(pod, now);
   if (pod.lost_since) {
     return kNodeNotResponding;
   }

@@ -2,6 +2,7 @@
 #include "observations.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/base/duration.hpp"
 
 #include <gtest/gtest.h>
 
@@ -120,6 +121,17 @@ TEST(PodTrouble, SaysTheSameWhileTheBackOffGrows) {
   pod.waiting_message.clear();
   EXPECT_EQ(first, pod_trouble_message(pod, pod_trouble(pod, {})));
   EXPECT_NE(first.find("kubectl logs c-0"), std::string::npos);
+}
+
+TEST(PodTrouble, EarlierCrashesDoNotExplainAServerThatRunsOn) {
+  PodView pod = make_pod(0);
+  pod.ready = false;
+  pod.running = true;
+  pod.started_at = format_rfc3339(WallTime{});
+  pod.restarts = 2;
+  pod.last_exit = 137;
+  EXPECT_EQ(pod_trouble(pod, WallTime{std::chrono::seconds{59}}), "CrashLoopBackOff");
+  EXPECT_EQ(pod_trouble(pod, WallTime{std::chrono::seconds{60}}), "");
 }
 
 TEST(PodTrouble, AnImageNamesTheFieldsThatItComesFrom) {
