@@ -12,7 +12,7 @@ reasons:
     do: "Raise `spec.storage.size`. Move old audit logs away, or use `filePath: stdout`."
   LeadershipHandedOver:
     under: [Event]
-    means: A leader with a full volume stepped down.
+    means: A leader stepped down, because its volume is full or Kubernetes does not hear its node.
   StorageInvalidSize:
     under: [Degraded=True]
     blocks_ready: true

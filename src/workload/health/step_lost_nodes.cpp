@@ -179,7 +179,16 @@ async::Task<Next> step_lost_nodes(Pass& pass) {
   // If only its kubelet is away, Raft keeps it as leader while Kubernetes sends it no client.
   if (leader && leader->lost_since && !pass.held &&
       !api::is_blocked(api::Action::Repair, pass.cluster)) {
-    co_await step_down(pass, std::move(*leader), kNodeNotResponding);
+    const HandOver outcome = co_await step_down(pass, *leader, kNodeNotResponding);
+    if (outcome == HandOver::Asked) {
+      pass.event(true,
+                 "LeadershipHandedOver",
+                 "HandOver",
+                 fmt::format("{} led and hands over to another server, because Kubernetes does not "
+                             "hear node {} and sends the pod no clients.",
+                             leader->name,
+                             leader->node));
+    }
   }
   co_return Next::Continue;
 }
