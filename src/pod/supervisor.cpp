@@ -365,7 +365,7 @@ int supervise(const SupervisorOptions& options) {
   }
   await_start(options, name, space);
   sit_out_election(options);
-  fill_first_hosts(options);
+  fill_first_hosts(options, name);
   make_audit_files(audit_files_in_environment());
   const Signals signals;
   // Orphans come to us even where we are not process 1 (shareProcessNamespace).

@@ -137,7 +137,8 @@ Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
 
 void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) const {
   const bool is_silent = heard.silent >= kBetweenKnocks;
-  if (is_silent || contact.address.empty()) {
+  // While /etc/hosts has the name, a lookup could only bring back an address that was replaced.
+  if (contact.address.empty() || !keeps_address(site_, heard)) {
     contact.lookup.repeat(
         now, period_after(heard.silent), [&] { return address_of_peer(contact.member.host); });
   }

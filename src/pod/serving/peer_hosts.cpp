@@ -2,7 +2,6 @@
 
 #include "../atomic_file.hpp"
 #include "../health_request.hpp"
-#include "server_files.hpp"
 
 #include "baokeeper/base/json.hpp"
 
@@ -48,12 +47,20 @@ std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers)
   return text;
 }
 
-PeerAddresses peers_among(const std::vector<boost::json::object>& pods, std::string_view domain) {
+PeerAddresses peers_among(const std::vector<boost::json::object>& pods,
+                          const std::vector<Member>& others,
+                          std::string_view domain) {
   PeerAddresses peers;
+  for (const Member& member : others) {
+    if (member.host == fmt::format("{}.{}", member.name, domain)) {
+      peers[member.host] = {std::string(kNoAddress), true};
+    }
+  }
   for (const boost::json::object& pod : pods) {
     const std::string address(json_members::text_at(pod, {"status", "podIP"}));
     const auto name = json_members::text_at(pod, {"spec", "hostname"});
     if (is_address(address) &&
+        json_members::text_at(pod, {"metadata", "deletionTimestamp"}).empty() &&
         json_members::text_at(pod, {"spec", "subdomain"}) == domain.substr(0, domain.find('.'))) {
       peers[fmt::format("{}.{}", name, domain)] = {address, true};
     }

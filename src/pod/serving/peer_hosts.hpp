@@ -5,6 +5,8 @@
 // its last address stands there as a comment, for the next container.
 #pragma once
 
+#include "server_files.hpp"
+
 #include <boost/json.hpp>
 
 #include <map>
@@ -13,6 +15,9 @@
 #include <vector>
 
 namespace baokeeper::pod {
+
+/// For a member that has no pod. Linux refuses a connection to it at once, and sends nothing.
+inline constexpr std::string_view kNoAddress = "255.255.255.255";
 
 struct PeerAddress {
   std::string address;
@@ -32,8 +37,11 @@ PeerAddresses peers_in_hosts(std::string_view hosts);
 /// the file is mounted by itself and read at any moment, so it can only be overwritten.
 std::string hosts_with_peers(std::string_view hosts, const PeerAddresses& peers);
 
-/// What DNS would say of these pods. `domain`: the name of the headless Service.
-PeerAddresses peers_among(const std::vector<boost::json::object>& pods, std::string_view domain);
+/// What DNS would say of these pods and of the other members of Raft. `domain`: the name of the
+/// headless Service.
+PeerAddresses peers_among(const std::vector<boost::json::object>& pods,
+                          const std::vector<Member>& others,
+                          std::string_view domain);
 
 PeerAddresses peers_in_file(const std::string& hosts_file);
 /// False where that has failed.

@@ -16,22 +16,33 @@ constexpr Elapsed kTimeForPods{1700};
 
 }  // namespace
 
-void fill_first_hosts(const SupervisorOptions& options) {
+void fill_first_hosts(const SupervisorOptions& options, const std::string& name) {
   const std::string config_file = config_file_of(options.command);
   const std::string hosts_file = hosts_beside(config_file);
   const auto text = read_file(config_file);
-  if (!text || !knows_own_pod() || !peers_in_file(hosts_file).empty() ||
-      members_in(options.data_directory).size() == 1) {
+  if (!text || !knows_own_pod() || !peers_in_file(hosts_file).empty()) {
+    return;
+  }
+  std::vector<Member> others = members_in(options.data_directory);
+  const bool is_member =
+      std::erase_if(others, [&](const Member& one) { return one.name == name; }) > 0;
+  if (is_member && others.empty()) {
     return;
   }
   const WatchedConfig config = read_watched_config(*text);
-  if (!Check::within(kTimeForDns, [&] { return address_of_peer(config.domain); }).empty()) {
+  const std::string answer = Check::within(kTimeForDns, [&] {
+    return std::string(address_of_peer(config.domain).empty() ? kFailed : kPassed);
+  });
+  if (answer == kPassed) {
     return;
+  }
+  if (answer == kFailed) {
+    others.clear();  // a question that fails at once holds nothing up, and the next may succeed
   }
   Check::within(kTimeForPods, [&] {
     const auto pods = list_other_pods(
         "openbao.org/cluster%3D" + config.cluster, options.account, Countdown(kTimeForPods));
-    const bool done = pods && write_peers(hosts_file, peers_among(*pods, config.domain));
+    const bool done = pods && write_peers(hosts_file, peers_among(*pods, others, config.domain));
     return std::string(done ? kPassed : kFailed);
   });
 }

@@ -9,6 +9,6 @@ namespace baokeeper::pod {
 
 /// It waits for two seconds at most. A container's restart waits for nothing, because the file
 /// outlives the container.
-void fill_first_hosts(const SupervisorOptions& options);
+void fill_first_hosts(const SupervisorOptions& options, const std::string& name);
 
 }  // namespace baokeeper::pod

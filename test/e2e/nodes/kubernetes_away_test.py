@@ -3,7 +3,7 @@
 import contextlib
 import time
 
-from dev.stage import installation
+from dev.stage import installation, workers
 from dev.stage.cases.store_story import StoreStory
 from dev.stage.cases.story import main
 from dev.stage.cases.workers_story import WorkersStory
@@ -86,6 +86,27 @@ class KubernetesAway(WorkersStory, StoreStory):
             until("a write at the new server", lambda: self.vault.write(known.service(name), "new", "yes"), NEW_POD_SECONDS)
             known.wait_following(60)
             self.assertLess(self.elect(known, "new_pod", elections.crashes).own_address, NEW_POD_SECONDS)
+        known.wait_back()
+
+    def test_all_pods_are_new_without_dns(self):
+        """The first ones start while the last one has no address."""
+        known = self.create()
+        with during(DNS_SILENT):
+            late = sorted(known.pods)[-1]
+            worker = workers.node_of(known.pods[late])
+            workers.cordon(worker)
+            for name in known.pods:
+                api.delete("Pod", self.namespace, name)
+            former = {pod["metadata"]["uid"] for pod in known.pods.values()}
+
+            def ready():
+                return [pod for pod in self.vault.pods() if is_ready(pod) and pod["metadata"]["uid"] not in former]
+
+            until("two new pods", lambda: len(ready()) == 2, every=0.5)
+            workers.cordon(worker, False)
+            until("the third", lambda: len(ready()) == 3, every=0.5)
+            for name, server in self.vault.servers().items():
+                until(f"a write at {name}", lambda server=server: self.vault.write(server, "new", "yes"), NEW_POD_SECONDS)
         known.wait_back()
 
     def wait_called_dead(self):

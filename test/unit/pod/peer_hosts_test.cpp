@@ -31,9 +31,15 @@ TEST(PeerHosts, OnlyPodsOfTheHeadlessServiceHaveNames) {
     return boost::json::object{{"spec", {{"hostname", name}, {"subdomain", service}}},
                                {"status", {{"podIP", address}}}};
   };
-  EXPECT_EQ(peers_among({pod("c-1", "c", "10.0.0.8"), pod("c-2", "c", ""), pod("", "", "10.0.0.9")},
-                        "c.ns.svc"),
-            (PeerAddresses{{"c-1.c.ns.svc", {"10.0.0.8", true}}}));
+  boost::json::object leaving = pod("c-3", "c", "10.0.0.3");
+  leaving["metadata"] = {{"deletionTimestamp", "2027-01-15T08:00:00Z"}};
+  const std::vector<boost::json::object> pods{
+      pod("c-1", "c", "10.0.0.8"), pod("c-2", "c", ""), pod("", "", "10.0.0.9"), leaving};
+  const std::vector<Member> members{
+      {"c-1", "c-1.c.ns.svc"}, {"c-3", "c-3.c.ns.svc"}, {"d-0", "d-0.other.example"}};
+  EXPECT_EQ(peers_among(pods, members, "c.ns.svc"),
+            (PeerAddresses{{"c-1.c.ns.svc", {"10.0.0.8", true}},
+                           {"c-3.c.ns.svc", {std::string(kNoAddress), true}}}));
 }
 
 }  // namespace peer_hosts_test
