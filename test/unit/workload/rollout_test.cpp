@@ -275,6 +275,7 @@ TEST(Rollout, ATemplateThatCrashedAServerReachesNoSecondOne) {
 TEST(Rollout, ATemplateHasToRunBeforeAnotherServerGetsItOutOfTurn) {
   Observation seen = crashed();
   seen.now = WallTime{std::chrono::seconds{1'800'000'000}};
+  seen.pods.at(0).started_at = "2027-01-15T07:59:55Z";  // it still crashes again and again
   seen.pods.at(2).last_exit.reset();
   seen.pods.at(2).started_at = "2027-01-15T07:59:50Z";  // ten seconds ago
   EXPECT_EQ(decide_rollout(seen).reason, "ServerNotBack");
