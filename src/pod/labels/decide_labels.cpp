@@ -27,7 +27,7 @@ std::string as_label_value(std::string_view text) {
 }  // namespace
 
 void LabelPlan::observe(Role role, std::string_view version, Time now) {
-  if (role_ == Role::Leader && role == Role::Standby) {
+  if (role_ == Role::Leader && role != Role::Leader) {
     keep_until_ = now + kTimeToHandOver;
   }
   role_ = role;
@@ -36,11 +36,13 @@ void LabelPlan::observe(Role role, std::string_view version, Time now) {
 }
 
 /// A former leader hands requests on to the next one, so Service <c>-active is better off with it
-/// than with nobody.
+/// than with nobody. So it is with one that has stopped, for the moment that a hand-over takes:
+/// kube-proxy refuses all connections for a second once a Service has been empty.
 bool LabelPlan::keeps_clients(Time now) const {
   const auto active = on_pod_.find(kActive);
   const bool may_have_clients = active == on_pod_.end() || active->second != "false";
-  return role_ == Role::Standby && may_have_clients && (has_failed_ || now < keep_until_);
+  return role_ != Role::Leader && may_have_clients &&
+         ((role_ == Role::Standby && has_failed_) || now < keep_until_);
 }
 
 std::optional<Labels> LabelPlan::due(Time now) const {

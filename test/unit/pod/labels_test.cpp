@@ -33,7 +33,7 @@ TEST_F(LabelsTest, AreThoseOfOpenBao) {
                     {"openbao-version", "2.7.2-hsm"}}));
   plan.observe(Role::Leader, "2.7.2", seconds{2});
   plan.observe(Role::Closed, "", seconds{3});
-  EXPECT_EQ(plan.due(seconds{3}),
+  EXPECT_EQ(plan.due(seconds{4}),
             (Labels{{"openbao-active", "false"},
                     {"openbao-initialized", "true"},
                     {"openbao-perf-standby", "false"},
@@ -51,7 +51,7 @@ TEST_F(LabelsTest, NothingIsWrittenAtRest) {
   }
 }
 
-TEST_F(LabelsTest, AFormerLeaderKeepsItsClientsForAMomentUnlessItHasClosed) {
+TEST_F(LabelsTest, AFormerLeaderKeepsItsClientsForAMoment) {
   plan.observe(Role::Leader, "2.7.2", seconds{1});
   write(seconds{1});
   plan.observe(Role::Standby, "2.7.2", seconds{10});
@@ -61,7 +61,8 @@ TEST_F(LabelsTest, AFormerLeaderKeepsItsClientsForAMomentUnlessItHasClosed) {
   plan.observe(Role::Leader, "2.7.2", seconds{20});
   write(seconds{20});
   plan.observe(Role::Closed, "", seconds{21});
-  EXPECT_EQ(write(seconds{21}), "false");
+  EXPECT_EQ(write(seconds{21}), "kept") << "it hands over as it stops";
+  EXPECT_EQ(write(seconds{22}), "false");
 }
 
 TEST_F(LabelsTest, AfterAnOutageTheNewLeaderComesFirst) {
