@@ -185,10 +185,7 @@ void Neighbours::check_dns(Elapsed now) {
   site_.dns_answers = latest_silence && dns_.waiting(now) < kKnockTimeout &&
                       (result ? !result->empty() : site_.dns_answers);
   if (latest_silence) {
-    const std::string& host = contacts_.begin()->second.member.host;
-    dns_.repeat(now, period_after(*latest_silence), [&host] {
-      return address_of_peer(host.substr(host.find('.') + 1));
-    });
+    dns_.repeat(now, period_after(*latest_silence), [this] { return address_of_peer(domain_); });
   }
 }
 

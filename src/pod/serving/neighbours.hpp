@@ -18,11 +18,15 @@ namespace baokeeper::pod {
 
 class Neighbours {
  public:
-  /// `name`: of this pod. `account`: the directory with its token. `server`: its own.
+  /// `name`: of this pod. `account`: the directory with its token. `config`: of its server.
   /// `earlier`: what the container before this one knew.
-  Neighbours(std::string name, std::string account, Target server, PeerAddresses earlier = {})
+  Neighbours(std::string name,
+             std::string account,
+             const WatchedConfig& config,
+             PeerAddresses earlier)
       : account_(std::move(account)),
-        server_(std::move(server)),
+        server_(config.server),
+        domain_(config.domain),
         site_{std::move(name)},
         earlier_(std::move(earlier)) {}
 
@@ -63,6 +67,7 @@ class Neighbours {
 
   std::string account_;
   Target server_;
+  std::string domain_;
   Neighbourhood site_;
   PeerAddresses earlier_;                    // until the members are known
   std::map<std::string, Contact> contacts_;  // by name

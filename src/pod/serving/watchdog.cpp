@@ -50,7 +50,7 @@ class Watchdog {
         readings_(config, options.data_directory, name_),
         hosts_file_(hosts_beside(config_file_of(options.command))),
         in_hosts_(peers_in_file(hosts_file_)),
-        neighbours_(name_, options.account, config.server, in_hosts_) {}
+        neighbours_(name_, options.account, config, in_hosts_) {}
 
   [[noreturn]] void run();
 

@@ -7,8 +7,8 @@
 
 namespace baokeeper::pod {
 
-/// It waits for two seconds at most. A container's restart waits for nothing, because the file
-/// outlives the container.
+/// It waits for two seconds at most, and not at all where an earlier container has left peers in
+/// the file.
 void fill_first_hosts(const SupervisorOptions& options, const std::string& name);
 
 }  // namespace baokeeper::pod

@@ -87,7 +87,8 @@ std::string out_of_memory_message(const PodView& pod) {
                      pod.memory_limit);
 }
 
-/// Memory can run out, and a seal can fail to answer, long after a start.
+/// Earlier crashes do not explain why such a server is not Ready. Those for lack of memory or of
+/// its seal may, because they can come long after a start.
 bool has_outlived_crashes(const PodView& pod, WallTime now) {
   const auto started = parse_rfc3339(pod.started_at);
   return pod.running && started && now - *started >= std::chrono::minutes{1} &&

@@ -1,6 +1,8 @@
 """Servers elect, restart and serve without the API server and DNS. When Kubernetes returns, labels follow, and nothing is done in haste."""
 
 import contextlib
+import errno
+import socket
 import time
 
 from dev.stage import installation, workers
@@ -90,6 +92,9 @@ class KubernetesAway(WorkersStory, StoreStory):
 
     def test_all_pods_are_new_without_dns(self):
         """The first ones start while the last one has no address."""
+        with self.assertRaises(OSError) as refused:  # what /etc/hosts has for the last one meanwhile
+            socket.create_connection(("255.255.255.255", 8201), 1)
+        self.assertEqual(refused.exception.errno, errno.ENETUNREACH)
         known = self.create()
         with during(DNS_SILENT):
             late = sorted(known.pods)[-1]

@@ -6,6 +6,7 @@ from dev.stage import node
 from dev.stage.cases.story import Story, main
 from dev.stage.clients import api, audit, self_init, upgrading
 from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
+from dev.stage.clients.watching import Watch
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
 
@@ -58,7 +59,11 @@ class Upgrade(Story):
     def test_in_place(self):
         vault = self.ready_cluster()
         before = vault.identities()
-        self.upgrade(vault, "in_place", NEWER_VERSION)
+        addresses = []
+        selector = f"kubernetes.io/service-name%3D{vault.name}-active"
+        with Watch("EndpointSlice", self.namespace, lambda _change, found, _at: addresses.append(len(found.get("endpoints") or [])), selector):
+            self.upgrade(vault, "in_place", NEWER_VERSION)
+        self.assertGreater(min(addresses), 0, "kube-proxy refuses connections for a second once a Service was empty")
         for name, (uid, restarts) in vault.identities().items():
             self.assertEqual(uid, before[name][0], f"{name} was replaced")
             self.assertEqual(restarts, before[name][1] + 1, f"{name} did not restart once")
