@@ -56,9 +56,12 @@ Result<boost::json::object> read_pod(const std::string& name,
   return body_of(*answer);
 }
 
-Result<std::vector<boost::json::object>> list_other_pods(const std::string& selector,
+Result<std::vector<boost::json::object>> list_other_pods(const std::string& cluster,
+                                                         const std::string& label,
                                                          const std::string& account,
                                                          const Countdown& time) {
+  const std::string selector =
+      (label.empty() ? "" : label + "%3Dtrue,") + "openbao.org/cluster%3D" + cluster;
   const auto request = request_for_pods("?labelSelector=" + selector, account);
   const auto answer = request ? get_text(api_server(account), *request, time) : request.error();
   RETURN_IF_ERROR(answer);
@@ -93,8 +96,10 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
   return patch_pod(variable("BAO_K8S_POD_NAME"), std::move(patch), account, time);
 }
 
-bool is_being_deleted(const std::string& account, const Countdown& time) {
-  return own_metadata(account, time).contains("deletionTimestamp");
+bool needs_time_to_leave(const std::string& account, const Countdown& time) {
+  const boost::json::object metadata = own_metadata(account, time);
+  return metadata.contains("deletionTimestamp") ||
+         json_members::text_at(metadata, {"labels", "openbao-active"}) == "true";
 }
 
 std::optional<std::chrono::system_clock::time_point> time_of_restart_request(

@@ -23,8 +23,9 @@ Result<boost::json::object> read_pod(const std::string& name,
                                      const std::string& account,
                                      const Countdown& time);
 
-/// The pods of that namespace, without this one. `selector`: of labels, encoded for a URL.
-Result<std::vector<boost::json::object>> list_other_pods(const std::string& selector,
+/// The pods of that cluster, without this one. `label`: one that is "true" on them, or "".
+Result<std::vector<boost::json::object>> list_other_pods(const std::string& cluster,
+                                                         const std::string& label,
                                                          const std::string& account,
                                                          const Countdown& time);
 
@@ -35,9 +36,9 @@ Result<int> patch_pod(const std::string& name,
                       const Countdown& time);
 Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time);
 
-/// Whether the pod is being deleted; false where nobody answers in time. What ends a container
-/// alone (another image, a failed probe) leaves the pod.
-bool is_being_deleted(const std::string& account, const Countdown& time);
+/// Whether the pod is being deleted, or is still the one of Service <c>-active; false where nobody
+/// answers in time.
+bool needs_time_to_leave(const std::string& account, const Countdown& time);
 
 /// When the operator answered the report of a stale cache by asking for a restart.
 std::optional<std::chrono::system_clock::time_point> time_of_restart_request(

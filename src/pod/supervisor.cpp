@@ -170,10 +170,11 @@ void Supervisor::forward() {
 
 /// Nodes learn within about a second that a deleted pod takes no clients any more. A server that
 /// ended before would let those wait until their connection times out. And a leader that ended in
-/// that second would leave Service <c>-active empty for another two.
+/// that second would leave Service <c>-active empty for another two. They take as long to learn of
+/// the next leader, so one that has just stepped down for a new image hands requests on meanwhile.
 bool Supervisor::serves_on(int signal) {
   if (signal != SIGTERM || leaving_ || !knows_own_pod() ||
-      !is_being_deleted(options_.account, Countdown(kAskingTime))) {
+      !needs_time_to_leave(options_.account, Countdown(kAskingTime))) {
     return false;
   }
   leaving_.emplace(options_.leaving_time);
@@ -364,8 +365,11 @@ int supervise(const SupervisorOptions& options) {
                 : renamed.error().message);
   }
   await_start(options, name, space);
+  // Process 1 gets no signal that it does not ask for.
+  const auto on_term = std::signal(SIGTERM, [](int) { ::_exit(0); });
   sit_out_election(options);
   fill_first_hosts(options, name);
+  std::signal(SIGTERM, on_term);
   make_audit_files(audit_files_in_environment());
   const Signals signals;
   // Orphans come to us even where we are not process 1 (shareProcessNamespace).

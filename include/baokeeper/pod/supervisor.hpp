@@ -24,7 +24,7 @@ struct SupervisorOptions {
   /// The server starts when this file does not name it for later (base/members.hpp).
   std::string members{kMembersFile};
   unsigned turn_seconds = 180;  // between two servers, where SIGHUP may end one
-  /// How long the server of a deleted pod serves on. Another signal ends it at once.
+  /// How long the server of a deleted or active pod serves on. Another signal ends it at once.
   std::chrono::milliseconds leaving_time{1500};
   /// With the pod's token, and the roots of the API server's certificate.
   std::string account{"/var/run/secrets/kubernetes.io/serviceaccount"};

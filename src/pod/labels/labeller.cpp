@@ -61,9 +61,7 @@ void observe_server(const Target& server, LabelPlan& plan) {
 
 /// False where one may be left.
 bool unlabel_dead_leaders(const WatchedConfig& config, const std::string& account, Time patience) {
-  const auto list = list_other_pods("openbao-active%3Dtrue,openbao.org/cluster%3D" + config.cluster,
-                                    account,
-                                    Countdown(patience));
+  const auto list = list_other_pods(config.cluster, "openbao-active", account, Countdown(patience));
   if (!list) {
     return false;
   }

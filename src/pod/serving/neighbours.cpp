@@ -24,6 +24,7 @@ constexpr int kApiTries = 3;
 constexpr std::chrono::seconds kSilenceIsNews{30};
 constexpr std::chrono::seconds kAfterTheNews{10};
 constexpr std::chrono::seconds kClockSkew{5};
+constexpr std::chrono::minutes kTimeToJoin{1};
 
 Elapsed period_after(Elapsed silence) {
   return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
@@ -74,6 +75,19 @@ bool others_go_on(const std::string& name, Elapsed alone, const std::string& acc
 
 }  // namespace
 
+void Neighbours::find_newcomers(Elapsed now) {
+  if (const auto hosts = listing_.collect(now); hosts && *hosts != kFailed) {
+    earlier_ = peers_in_hosts(*hosts);
+    awaits_newcomers_until_ = now + kTimeToJoin;
+  }
+  if (listing_.waiting(now) == Elapsed{} && std::exchange(has_to_list_, false)) {
+    listing_.repeat(now, {}, [this] {
+      const auto pods = list_other_pods(cluster_, "", account_, Countdown(kApiTimeout));
+      return pods ? hosts_with_peers("", peers_among(*pods, {}, domain_)) : std::string(kFailed);
+    });
+  }
+}
+
 void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
   const auto own = std::ranges::find(members, site_.name, &Member::name);
   std::map<std::string, Contact> before = std::exchange(contacts_, {});
@@ -93,7 +107,9 @@ void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
       }
     }
   }
-  earlier_.clear();
+  if (now >= awaits_newcomers_until_) {
+    earlier_.clear();
+  }
 }
 
 Neighbour Neighbours::listen(Contact& contact, Elapsed now) {
@@ -205,6 +221,7 @@ void Neighbours::check_isolation(Elapsed now) {
 }
 
 void Neighbours::tick(const std::vector<Member>& members, bool leads, Elapsed now) {
+  find_newcomers(now);
   follow(members, now);
   site_.leads = leads;
   site_.others.clear();

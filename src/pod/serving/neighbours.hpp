@@ -26,12 +26,15 @@ class Neighbours {
              PeerAddresses earlier)
       : account_(std::move(account)),
         server_(config.server),
+        cluster_(config.cluster),
         domain_(config.domain),
         site_{std::move(name)},
         earlier_(std::move(earlier)) {}
 
   /// Reads the answers, asks again, and acts. It never blocks.
   void tick(const std::vector<Member>& members, bool leads, Elapsed now);
+  /// The addresses of the pods that are no members yet will be among addresses() for a while.
+  void expect_newcomer() { has_to_list_ = true; }
 
   const Neighbourhood& site() const { return site_; }
   /// Its address where that is known, else its host name.
@@ -59,6 +62,7 @@ class Neighbours {
     Check lookup{}, reading{}, knock{}, role{}, marking{};
   };
 
+  void find_newcomers(Elapsed now);
   void follow(const std::vector<Member>& members, Elapsed now);
   static Neighbour listen(Contact& contact, Elapsed now);
   void ask(Contact& contact, const Neighbour& heard, Elapsed now) const;
@@ -67,12 +71,15 @@ class Neighbours {
 
   std::string account_;
   Target server_;
+  std::string cluster_;
   std::string domain_;
   Neighbourhood site_;
-  PeerAddresses earlier_;                    // until the members are known
+  PeerAddresses earlier_;                    // of pods that are not known as members yet
   std::map<std::string, Contact> contacts_;  // by name
   Elapsed in_majority_at_{};
-  Check dns_, isolation_;
+  Elapsed awaits_newcomers_until_{};
+  Check dns_, isolation_, listing_;
+  bool has_to_list_ = false;
   bool cut_off_ = false;
 };
 

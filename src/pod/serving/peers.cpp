@@ -20,6 +20,8 @@ constexpr std::uint16_t kPeerPort = 8201;
 /// No shorter than an answer, so that the port amplifies nothing.
 constexpr std::string_view kQuestion = "baokeeper 1: can you lead instead of me?";
 constexpr std::string_view kKillNotice = "baokeeper 1: the leader is killed";
+/// It has no name and no address, because anybody could send them. Kubernetes is asked for those.
+constexpr std::string_view kJoinNotice = "baokeeper 1: I join without DNS";
 /// The name of a pod follows, because its address may have passed to another one.
 constexpr std::string_view kGreeting = "baokeeper 1: do you serve, ";
 /// The name of the pod follows, and the term and index at which its log ends.
@@ -112,6 +114,7 @@ PeerPort::News PeerPort::receive(std::string_view name, const PeerAnswer& own) c
     }
     const std::string_view text(buffer.data(), static_cast<std::size_t>(size));
     news.leader_killed = news.leader_killed || text == kKillNotice;
+    news.server_joins = news.server_joins || text == kJoinNotice;
     if (text == kQuestion) {
       news.asked = true;
       const std::string answer = fmt::format("{:d} {:d} {}",
@@ -155,6 +158,10 @@ void announce_waiting(const WaitingVoter& own) {
   send_to_peer(own.address,
                fmt::format("{}{} {} {}", kWaitNotice, own.name, own.term, own.index),
                AI_NUMERICHOST);
+}
+
+void announce_join(const std::string& address) {
+  send_to_peer(address, kJoinNotice, AI_NUMERICHOST);
 }
 
 std::string address_of_peer(const std::string& host) { return connect_to_peer(host, 0).address; }

@@ -38,6 +38,7 @@ class PeerPort {
   struct News {
     bool asked = false;
     bool leader_killed = false;
+    bool server_joins = false;
   };
 
   /// Without the port nobody gets an answer, and so no leader is killed.
@@ -66,6 +67,9 @@ Greeting greet(const Descriptor& socket, std::string_view name);
 
 /// It never blocks.
 void announce_waiting(const WaitingVoter& own);
+
+/// Tells that pod that a server is about to join, whose name DNS will not resolve. It never blocks.
+void announce_join(const std::string& address);
 
 /// For a child process: asks those hosts, and gives a line for each that answers.
 std::string ask_peers(const std::vector<std::string>& hosts);

@@ -101,6 +101,9 @@ void Watchdog::answer_peers(Elapsed now) {
   if (news.leader_killed) {
     notes_.note_other_leader_killed();
   }
+  if (news.server_joins) {
+    neighbours_.expect_newcomer();
+  }
 }
 
 std::string Watchdog::ask_about_kill(Elapsed now) {
@@ -242,8 +245,6 @@ void sit_out_election(const SupervisorOptions& options) {
   if (!killed || *killed >= kTimeToSitOut) {
     return;
   }
-  // Process 1 gets no signal that it does not ask for.
-  const auto before = std::signal(SIGTERM, [](int) { ::_exit(0); });
   const auto on_pipe = std::signal(SIGPIPE, SIG_IGN);  // OpenSSL writes without MSG_NOSIGNAL
   const std::string config_file = config_file_of(options.command);
   const auto config = read_file(config_file);
@@ -260,7 +261,6 @@ void sit_out_election(const SupervisorOptions& options) {
     Countdown(kTick).wait(-1, 0);
   }
   std::signal(SIGPIPE, on_pipe);
-  std::signal(SIGTERM, before);
 }
 
 }  // namespace baokeeper::pod

@@ -13,6 +13,8 @@ namespace {
 /// A DNS server that is only slow costs one request to the API server.
 constexpr Elapsed kTimeForDns{300};
 constexpr Elapsed kTimeForPods{1700};
+/// Three ticks of the other watchdogs, and the five seconds for which Go keeps /etc/hosts.
+constexpr Elapsed kTimeToBeKnown{7000};
 
 }  // namespace
 
@@ -30,9 +32,10 @@ void fill_first_hosts(const SupervisorOptions& options, const std::string& name)
     return;
   }
   const WatchedConfig config = read_watched_config(*text);
-  const std::string answer = Check::within(kTimeForDns, [&] {
+  const auto ask_dns = [&] {
     return std::string(address_of_peer(config.domain).empty() ? kFailed : kPassed);
-  });
+  };
+  const std::string answer = Check::within(kTimeForDns, ask_dns);
   if (answer == kPassed) {
     return;
   }
@@ -40,11 +43,18 @@ void fill_first_hosts(const SupervisorOptions& options, const std::string& name)
     others.clear();  // a question that fails at once holds nothing up, and the next may succeed
   }
   Check::within(kTimeForPods, [&] {
-    const auto pods = list_other_pods(
-        "openbao.org/cluster%3D" + config.cluster, options.account, Countdown(kTimeForPods));
+    const auto pods = list_other_pods(config.cluster, "", options.account, Countdown(kTimeForPods));
     const bool done = pods && write_peers(hosts_file, peers_among(*pods, others, config.domain));
     return std::string(done ? kPassed : kFailed);
   });
+  // The leader calls a new member by its name at once, so the others have to know that before.
+  const PeerAddresses peers = peers_in_file(hosts_file);
+  if (!is_member && answer.empty() && !peers.empty()) {
+    for (const auto& [host, peer] : peers) {
+      announce_join(peer.address);
+    }
+    Check::within(kTimeToBeKnown, ask_dns);
+  }
 }
 
 }  // namespace baokeeper::pod

@@ -181,6 +181,8 @@ Object acme_service(const Inputs& inputs) {
   return object;
 }
 
+/// Without publishNotReadyAddresses. With it a crashed leader would share the clients with the next
+/// one for another second, because kube-proxy changes its rules only once a second.
 Object active_service(const Inputs& inputs) {
   Object object =
       new_object(kube::kServices, inputs.cluster, api::active_service_name(inputs.cluster));

@@ -17,6 +17,7 @@ from dev.stage.waiting import until
 
 OUTAGE_SECONDS = 70
 NEW_POD_SECONDS = 10  # a question to a silent DNS costs twice as much, or more
+JOIN_SECONDS = 40  # that is what one question of the leader to a silent DNS takes
 # The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
 
@@ -113,6 +114,20 @@ class KubernetesAway(WorkersStory, StoreStory):
             for name, server in self.vault.servers().items():
                 until(f"a write at {name}", lambda server=server: self.vault.write(server, "new", "yes"), NEW_POD_SECONDS)
         known.wait_back()
+
+    def test_servers_are_added_without_dns(self):
+        """The leader has never heard of their names."""
+        self.vault = self.cluster().create(1, **spread.SPEC)
+        self.vault.wait_running()
+        self.vault.enable_store()
+        with during(DNS_SILENT):
+            began = time.monotonic()
+            self.vault.change(replicas=3)
+            self.vault.wait_voters(3)
+            self.record(added_without_dns_seconds=time.monotonic() - began)
+            self.assertLess(time.monotonic() - began, JOIN_SECONDS)
+            self.vault.wait_following()
+        self.check_whole(self.vault)
 
     def wait_called_dead(self):
         """Until an operator is at work and has to see that."""

@@ -110,16 +110,20 @@ class PodThatEndsTest : public OwnPodTest {
 };
 
 TEST_F(PodThatEndsTest, ServesOnWhileClientsMayCome) {
-  const auto server = pod_with(R"("deletionTimestamp":"2027-01-15T08:00:00Z")");
-  Forked pod = supervised(std::chrono::hours{1});
-  ASSERT_TRUE(says("up"));
-  pod.kill(SIGTERM);
-  ASSERT_TRUE(comes_true([&] { return !server->requests().empty(); }));
-  pod.kill(SIGUSR1);
-  EXPECT_TRUE(says("serves"));
-  pod.kill(SIGTERM);
-  EXPECT_EQ(pod.wait(), 3) << "the second one ends it at once";
-  EXPECT_EQ(read("log"), "up\nserves\nended\n");
+  for (const char* metadata :
+       {R"("deletionTimestamp":"2027-01-15T08:00:00Z")", R"("labels":{"openbao-active":"true"})"}) {
+    file("log", "");
+    const auto server = pod_with(metadata);
+    Forked pod = supervised(std::chrono::hours{1});
+    ASSERT_TRUE(says("up"));
+    pod.kill(SIGTERM);
+    ASSERT_TRUE(comes_true([&] { return !server->requests().empty(); }));
+    pod.kill(SIGUSR1);
+    EXPECT_TRUE(says("serves"));
+    pod.kill(SIGTERM);
+    EXPECT_EQ(pod.wait(), 3) << "the second one ends it at once";
+    EXPECT_EQ(read("log"), "up\nserves\nended\n") << metadata;
+  }
 }
 
 TEST_F(PodThatEndsTest, EndsByItselfAfterThat) {
@@ -131,7 +135,7 @@ TEST_F(PodThatEndsTest, EndsByItselfAfterThat) {
 }
 
 TEST_F(PodThatEndsTest, EndsAtOnceWhereThePodStays) {
-  const auto server = pod_with(R"("name":"c-0")");
+  const auto server = pod_with(R"("labels":{"openbao-active":"false"})");
   Forked pod = supervised(std::chrono::hours{1});
   ASSERT_TRUE(says("up"));
   pod.kill(SIGTERM);
