@@ -170,8 +170,8 @@ void Supervisor::forward() {
 
 /// Nodes learn within about a second that a deleted pod takes no clients any more. A server that
 /// ended before would let those wait until their connection times out. And a leader that ended in
-/// that second would leave Service <c>-active empty for another two. They take as long to learn of
-/// the next leader, so one that has just stepped down for a new image hands requests on meanwhile.
+/// that second would leave Service <c>-active empty for another two. That holds for a leader that
+/// gets a new image, too, because the server before it has just become Ready.
 bool Supervisor::serves_on(int signal) {
   if (signal != SIGTERM || leaving_ || !knows_own_pod() ||
       !needs_time_to_leave(options_.account, Countdown(kAskingTime))) {

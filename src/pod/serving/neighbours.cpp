@@ -24,7 +24,6 @@ constexpr int kApiTries = 3;
 constexpr std::chrono::seconds kSilenceIsNews{30};
 constexpr std::chrono::seconds kAfterTheNews{10};
 constexpr std::chrono::seconds kClockSkew{5};
-constexpr std::chrono::minutes kTimeToJoin{1};
 
 Elapsed period_after(Elapsed silence) {
   return silence < kSilenceIsNews ? kBetweenKnocks : Elapsed{kAfterTheNews};
@@ -77,8 +76,9 @@ bool others_go_on(const std::string& name, Elapsed alone, const std::string& acc
 
 void Neighbours::find_newcomers(Elapsed now) {
   if (const auto hosts = listing_.collect(now); hosts && *hosts != kFailed) {
-    earlier_ = peers_in_hosts(*hosts);
-    awaits_newcomers_until_ = now + kTimeToJoin;
+    for (const auto& [host, peer] : peers_in_hosts(*hosts)) {
+      outsiders_[host] = peer;
+    }
   }
   if (listing_.waiting(now) == Elapsed{} && std::exchange(has_to_list_, false)) {
     listing_.repeat(now, {}, [this] {
@@ -90,6 +90,9 @@ void Neighbours::find_newcomers(Elapsed now) {
 
 void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
   const auto own = std::ranges::find(members, site_.name, &Member::name);
+  // A leader still calls a member that it has removed. And a server that joins again replays its
+  // own removal, in which it has no neighbours.
+  outsiders_ = addresses();
   std::map<std::string, Contact> before = std::exchange(contacts_, {});
   if (own == members.end()) {
     return;
@@ -101,14 +104,14 @@ void Neighbours::follow(const std::vector<Member>& members, Elapsed now) {
       const auto [entry, is_new] = contacts_.try_emplace(member.name, Contact{member, now, now});
       Contact& contact = entry->second;
       contact.member = member;
-      if (const auto known = earlier_.extract(member.host); is_new && known) {
+      if (const auto known = outsiders_.extract(member.host); is_new && known) {
         contact.address = known.mapped().address;
         contact.socket = socket_to_peer(contact.address);
       }
     }
   }
-  if (now >= awaits_newcomers_until_) {
-    earlier_.clear();
+  if (site_.dns_answers) {
+    outsiders_.clear();
   }
 }
 
@@ -192,7 +195,7 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
 /// It asks for the headless Service, because /etc/hosts would answer for a pod.
 void Neighbours::check_dns(Elapsed now) {
   const auto result = dns_.collect(now);
-  std::optional<Elapsed> latest_silence;
+  auto latest_silence = outsiders_.empty() ? std::nullopt : std::optional(Elapsed{});
   for (const Neighbour& other : site_.others) {
     if (other.silent >= kBetweenKnocks) {
       latest_silence = std::min(other.silent, latest_silence.value_or(other.silent));
@@ -242,7 +245,7 @@ std::string Neighbours::way_to(const Member& member) const {
 }
 
 PeerAddresses Neighbours::addresses() const {
-  PeerAddresses found = earlier_;
+  PeerAddresses found = outsiders_;
   for (const Neighbour& other : site_.others) {
     if (const Contact& contact = contacts_.at(other.name); !contact.address.empty()) {
       found[contact.member.host] = {contact.address, keeps_address(site_, other)};

@@ -29,11 +29,11 @@ class Neighbours {
         cluster_(config.cluster),
         domain_(config.domain),
         site_{std::move(name)},
-        earlier_(std::move(earlier)) {}
+        outsiders_(std::move(earlier)) {}
 
   /// Reads the answers, asks again, and acts. It never blocks.
   void tick(const std::vector<Member>& members, bool leads, Elapsed now);
-  /// The addresses of the pods that are no members yet will be among addresses() for a while.
+  /// The addresses of the pods that are no members yet will be among addresses().
   void expect_newcomer() { has_to_list_ = true; }
 
   const Neighbourhood& site() const { return site_; }
@@ -74,10 +74,9 @@ class Neighbours {
   std::string cluster_;
   std::string domain_;
   Neighbourhood site_;
-  PeerAddresses earlier_;                    // of pods that are not known as members yet
+  PeerAddresses outsiders_;  // pods that are not known as members, until DNS answers
   std::map<std::string, Contact> contacts_;  // by name
   Elapsed in_majority_at_{};
-  Elapsed awaits_newcomers_until_{};
   Check dns_, isolation_, listing_;
   bool has_to_list_ = false;
   bool cut_off_ = false;

@@ -2,7 +2,8 @@
 // and a standby opens its first connection to another standby only in an election. DNS may have
 // died with the leader's node, or be unable to start without the API server. So the file has the
 // address of each member at this site, unless that member is silent and DNS may know better. Then
-// its last address stands there as a comment, for the next container.
+// its last address stands there as a comment, for the next container. Names of future and former
+// members stay until DNS answers.
 #pragma once
 
 #include "server_files.hpp"

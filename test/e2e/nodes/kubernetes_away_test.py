@@ -17,7 +17,7 @@ from dev.stage.waiting import until
 
 OUTAGE_SECONDS = 70
 NEW_POD_SECONDS = 10  # a question to a silent DNS costs twice as much, or more
-JOIN_SECONDS = 40  # that is what one question of the leader to a silent DNS takes
+JOIN_SECONDS = 30  # one question of the leader to a silent DNS takes 40
 # The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
 
@@ -115,18 +115,25 @@ class KubernetesAway(WorkersStory, StoreStory):
                 until(f"a write at {name}", lambda server=server: self.vault.write(server, "new", "yes"), NEW_POD_SECONDS)
         known.wait_back()
 
+    def grow(self, name):
+        began = time.monotonic()
+        self.vault.change(replicas=3)
+        self.vault.wait_voters(3)
+        for pod, server in self.vault.servers().items():
+            until(f"a write at {pod}", lambda server=server: self.vault.write(server, "new", "yes"), NEW_POD_SECONDS)
+        self.record(**{f"{name}_without_dns_seconds": time.monotonic() - began})
+        self.assertLess(time.monotonic() - began, JOIN_SECONDS)
+
     def test_servers_are_added_without_dns(self):
-        """The leader has never heard of their names."""
+        """At first the leader has never heard of their names. The second time they find their own removal in the log."""
         self.vault = self.cluster().create(1, **spread.SPEC)
         self.vault.wait_running()
         self.vault.enable_store()
         with during(DNS_SILENT):
-            began = time.monotonic()
-            self.vault.change(replicas=3)
-            self.vault.wait_voters(3)
-            self.record(added_without_dns_seconds=time.monotonic() - began)
-            self.assertLess(time.monotonic() - began, JOIN_SECONDS)
-            self.vault.wait_following()
+            self.grow("added")
+            self.vault.change(replicas=1)
+            until("two servers to be gone", lambda: len(self.vault.pods()) == len(self.vault.claims()) == 1, every=0.2)
+            self.grow("added_again")
         self.check_whole(self.vault)
 
     def wait_called_dead(self):

@@ -1,5 +1,8 @@
 #include "../../../src/pod/serving/peer_hosts.hpp"
 
+#include "../../../src/pod/serving/neighbours.hpp"
+#include "unit/pod/forked.hpp"
+
 #include <gtest/gtest.h>
 
 namespace baokeeper::pod {
@@ -24,6 +27,29 @@ TEST(PeerHosts, NothingIsLeftOfAServerThatHasGone) {
   EXPECT_EQ(after.size(), before.size()) << "it is written over the other";
   EXPECT_FALSE(after.contains("c-1"));
   EXPECT_EQ(hosts_with_peers(after, peers_in_hosts(before)), before);
+}
+
+/// No question leaves the process: an empty name never resolves, and a number always does.
+TEST(PeerHosts, ANameIsLeftToDnsOnlyWhenThatAnswers) {
+  const Member own{"c-1", "c-1.c.ns.svc"};
+  const Member other{"c-0", "c-0.c.ns.svc"};
+  const PeerAddresses known{{other.host, {std::string(kNoAddress), true}}};
+  const Elapsed now = std::chrono::hours{1};
+
+  // A server that joins again replays its own removal. A leader still calls one that it removed.
+  Neighbours without_dns(own.name, "", {.domain = ""}, known);
+  for (const std::vector<Member>& members :
+       {std::vector{other, own}, {other}, {other, own}, {own}, {own}}) {
+    without_dns.tick(members, false, now);
+    EXPECT_EQ(without_dns.addresses(), known);
+  }
+
+  Neighbours with_dns(own.name, "", {.domain = "127.0.0.1"}, known);
+  with_dns.tick({other, own}, false, now);
+  EXPECT_TRUE(comes_true([&] {
+    with_dns.tick({own}, false, now);
+    return with_dns.addresses().empty();
+  }));
 }
 
 TEST(PeerHosts, OnlyPodsOfTheHeadlessServiceHaveNames) {
