@@ -4,6 +4,7 @@
 #include "health_request.hpp"
 #include "hold.hpp"
 #include "server_notes.hpp"
+#include "serving/measurements.hpp"
 
 #include <algorithm>
 #include <charconv>
@@ -27,6 +28,7 @@ constexpr milliseconds kBetweenLooks{200};
 constexpr milliseconds kUntilNextStartup{800};
 constexpr milliseconds kUntilNextReadiness{1700};
 constexpr milliseconds kBetweenQuestions{100};
+constexpr milliseconds kTimeToForward{1000};
 constexpr std::chrono::seconds kStart{60};
 constexpr Reason kStaleCache = "StaleCache";
 
@@ -134,6 +136,15 @@ Result<Done> is_ready(const Target& target, const ProbeOptions& options, const C
       }
       if (*status == 429 && notes.awaits_trial()) {
         return make_error(ErrorKind::Conflict, "the server has joined, and awaits its trial start");
+      }
+      // It unseals early in its replay of the log, and takes each former leader for the present
+      // one.
+      if (notes.is_joining()) {
+        if (*status == 429 && !reaches_leader(target, kTimeToForward)) {
+          return make_error(ErrorKind::Conflict,
+                            "the server has joined, and cannot hand requests on to the leader yet");
+        }
+        notes.note_joining(false);
       }
       const bool held = *status != 200 && !options.hold_file.empty();
       const auto back = held ? is_back(target, options.hold_file) : Result<Done>(Done{});

@@ -19,6 +19,7 @@ constexpr std::string_view kStandbyErrorNote = "standby-error";
 constexpr std::string_view kLeaderErrorNote = "leader-error";
 constexpr std::string_view kTrialNote = "trial";  // with its error, if it has failed
 constexpr std::string_view kTrialAwaitedNote = "trial-awaited";
+constexpr std::string_view kJoiningNote = "joining";
 constexpr std::string_view kSnapshotNote = "snapshot";
 constexpr std::string_view kStaleNote = "stale";  // it was a standby after that snapshot
 constexpr std::string_view kNotServingNote = "not-serving";
@@ -32,6 +33,8 @@ constexpr std::string_view kWaitingNote = "waiting";
 constexpr std::string_view kStartedNote = "started";
 constexpr std::string_view kReportedNote = "reported";
 
+/// After that the fault may be the leader's, and the usual checks tell whose it is.
+constexpr std::chrono::minutes kTimeToReachLeader{2};
 /// A standby of 2.7 repeats a failed setup, and an error that is over by then is not reported.
 constexpr std::chrono::seconds kTimeToRetry{5};
 /// A server repeats a failed test of its seal every minute, and at most log levels says nothing
@@ -153,6 +156,15 @@ void ServerNotes::note_trial_awaited(bool awaited) const {
 }
 
 bool ServerNotes::awaits_trial() const { return read(kTrialAwaitedNote).has_value(); }
+
+void ServerNotes::note_joining(bool joins) const {
+  write_or_remove(kJoiningNote, joins ? "yes" : "");
+}
+
+bool ServerNotes::is_joining() const {
+  const auto age = age_of(kJoiningNote);
+  return age && *age < kTimeToReachLeader;
+}
 
 void ServerNotes::note_snapshot() const { write(kSnapshotNote, ""); }
 

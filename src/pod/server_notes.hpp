@@ -35,6 +35,8 @@ class ServerNotes {
   void forget_trial() const;
   bool has_passed_trial() const;
   void note_trial_awaited(bool awaited) const;
+  /// The server starts without data. The probe takes that back.
+  void note_joining(bool joins) const;
   /// Raft has replaced the server's database by a snapshot from the leader.
   void note_snapshot() const;
   /// What the watchdog has found; "" once it is over. `stays`: it is Ready all the same.
@@ -67,6 +69,7 @@ class ServerNotes {
   // For the probe.
 
   bool is_waiting() const;
+  bool is_joining() const;
   /// Although it does not serve, because no other server would do better.
   bool stays_in_services() const;
   /// It was seen as a standby after that snapshot.

@@ -177,6 +177,12 @@ std::string measure_request(const Target& server, std::chrono::milliseconds time
   return std::string(fails ? kFailed : kPassed);
 }
 
+bool reaches_leader(const Target& server, std::chrono::milliseconds timeout) {
+  const auto answer = audited_request(server, timeout);
+  const auto status = answer ? status_of(*answer) : 0;
+  return status == 200 || (status >= 400 && status < 500);
+}
+
 std::string measure_seal(const Target& server) {
   const Request challenge{.method = "PUT",
                           .path = "/v1/sys/storage/raft/bootstrap/challenge",

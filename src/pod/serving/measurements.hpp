@@ -32,6 +32,8 @@ std::string measure_audit_file(const std::string& file, bool was_on_disk);
 
 /// A request without a token, which leaves an entry at every audit device and nothing in Raft.
 std::string measure_request(const Target& server, std::chrono::milliseconds timeout);
+/// Whether the same request gets an answer, which at a standby that forwards is the leader's.
+bool reaches_leader(const Target& server, std::chrono::milliseconds timeout);
 
 /// Asks the leader for a join challenge, which it encrypts with its seal and does not store.
 std::string measure_seal(const Target& server);

@@ -163,7 +163,8 @@ void Neighbours::ask(Contact& contact, const Neighbour& heard, Elapsed now) cons
   }
   // Either of DNS and the API server is enough to find a new pod.
   const bool dns_fails = !site_.dns_answers || !contact.dns_knows_it;
-  if (heard.unreachable >= kTimeToLose && dns_fails && knows_own_pod()) {
+  const bool is_new = contact.address.empty() && contact.lookup.waiting(now) >= kBetweenKnocks;
+  if ((is_new || (heard.unreachable >= kTimeToLose && dns_fails)) && knows_own_pod()) {
     contact.reading.repeat(now, std::max<Elapsed>(period_after(heard.silent), kApiTimeout), [&] {
       const auto pod = read_pod(heard.name, account_, Countdown(kApiTimeout));
       return std::string(pod ? json_members::text_at(*pod, {"status", "podIP"}) : "");

@@ -42,18 +42,21 @@ void fill_first_hosts(const SupervisorOptions& options, const std::string& name)
   if (answer == kFailed) {
     others.clear();  // a question that fails at once holds nothing up, and the next may succeed
   }
-  Check::within(kTimeForPods, [&] {
+  const auto write_pods = [&] {
     const auto pods = list_other_pods(config.cluster, "", options.account, Countdown(kTimeForPods));
     const bool done = pods && write_peers(hosts_file, peers_among(*pods, others, config.domain));
     return std::string(done ? kPassed : kFailed);
-  });
+  };
+  Check::within(kTimeForPods, write_pods);
   // The leader calls a new member by its name at once, so the others have to know that before.
   const PeerAddresses peers = peers_in_file(hosts_file);
   if (!is_member && answer.empty() && !peers.empty()) {
     for (const auto& [host, peer] : peers) {
       announce_join(peer.address);
     }
-    Check::within(kTimeToBeKnown, ask_dns);
+    if (Check::within(kTimeToBeKnown, ask_dns) != kPassed) {
+      Check::within(kTimeForPods, write_pods);  // with those that have started meanwhile
+    }
   }
 }
 

@@ -8,7 +8,7 @@
 namespace baokeeper::pod {
 
 /// It waits for two seconds at most, and not at all where an earlier container has left peers in
-/// the file. A server that has yet to join waits another seven, unless DNS answers sooner.
+/// the file. A server that has yet to join waits up to nine more, unless DNS answers sooner.
 void fill_first_hosts(const SupervisorOptions& options, const std::string& name);
 
 }  // namespace baokeeper::pod

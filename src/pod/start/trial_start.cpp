@@ -135,10 +135,13 @@ bool make_trial_start(const SupervisorOptions& options, const Signals& signals) 
 TrialAfterJoin::TrialAfterJoin(const SupervisorOptions& options) : options_(options) {
   const std::string config = config_of(options);
   const ServerNotes notes(options.notes_directory);
-  // One that awaits it already has had its chance, and is not restarted again and again.
-  if (needs_trial(config) && joins_without_vote(config) && !notes.awaits_trial() &&
-      members_in(options.data_directory).empty()) {
-    server_ = read_watched_config(config).server;
+  if (needs_trial(config) && members_in(options.data_directory).empty()) {
+    if (!joins_without_vote(config)) {
+      notes.note_joining(true);
+    } else if (!notes.awaits_trial()) {
+      // One that awaits it already has had its chance, and is not restarted again and again.
+      server_ = read_watched_config(config).server;
+    }
   }
   notes.note_trial_awaited(is_awaited());
 }

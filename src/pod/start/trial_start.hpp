@@ -22,7 +22,7 @@ namespace baokeeper::pod {
 bool make_trial_start(const SupervisorOptions& options, const Signals& signals);
 
 /// A server that joins without a vote has no data to try until it has joined. It is not Ready
-/// until it has been started again for its trial.
+/// until it has been started again for its trial. Any other that joins is only noted for the probe.
 class TrialAfterJoin {
  public:
   /// Before the server starts.

@@ -134,6 +134,7 @@ class KubernetesAway(WorkersStory, StoreStory):
             self.vault.change(replicas=1)
             until("two servers to be gone", lambda: len(self.vault.pods()) == len(self.vault.claims()) == 1, every=0.2)
             self.grow("added_again")
+            self.assertLess(self.elect(elections.Known(self.vault), "added", elections.crashes).own_address, NEW_POD_SECONDS)
         self.check_whole(self.vault)
 
     def wait_called_dead(self):

@@ -90,6 +90,15 @@ TEST_F(ServerNotesTest, AStandbyThatAwaitsItsTrialIsNotReady) {
   EXPECT_TRUE(is_ready(kStandby));
 }
 
+TEST_F(ServerNotesTest, ANewStandbyIsReadyOnceItHasReachedTheLeader) {
+  ServerNotes(path("notes")).note_joining(true);
+  for (const int with_a_former_leader : {307, 500, 503}) {
+    EXPECT_FALSE(is_ready(kStandby, with_a_former_leader));
+  }
+  EXPECT_TRUE(is_ready(kStandby, 200));
+  EXPECT_TRUE(is_ready(kStandby, 503)) << "later it stays through an election";
+}
+
 TEST_F(ServerNotesTest, AQuotaDoesNotMakeAStandbyOfALeader) {
   serve(kGetsSnapshot);
   const ScriptedServer server(
