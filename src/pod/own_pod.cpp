@@ -96,6 +96,12 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
   return patch_pod(variable("BAO_K8S_POD_NAME"), std::move(patch), account, time);
 }
 
+bool api_server_answers(const std::string& account, const Countdown& time) {
+  const auto request = request_for_pods("/" + variable("BAO_K8S_POD_NAME"), account);
+  const auto status = request ? get_status(api_server(account), *request, time) : request.error();
+  return status && *status != 429 && *status < 500;
+}
+
 bool needs_time_to_leave(const std::string& account, const Countdown& time) {
   const boost::json::object metadata = own_metadata(account, time);
   return metadata.contains("deletionTimestamp") ||

@@ -36,6 +36,9 @@ Result<int> patch_pod(const std::string& name,
                       const Countdown& time);
 Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time);
 
+/// False also where it is overloaded, or lacks its storage.
+bool api_server_answers(const std::string& account, const Countdown& time);
+
 /// Whether the pod is being deleted, or is still the one of Service <c>-active; false where nobody
 /// answers in time.
 bool needs_time_to_leave(const std::string& account, const Countdown& time);

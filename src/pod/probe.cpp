@@ -177,9 +177,11 @@ Result<Done> ask_once(const ProbeOptions& options, const Target& target) {
   switch (options.mode) {
     case ProbeMode::Startup:
       return listens(target, time);
-    case ProbeMode::Liveness:
-      return ServerNotes(options.notes_directory).is_waiting() ? Result<Done>(Done{})
-                                                               : lives(target, options.timeout);
+    case ProbeMode::Liveness: {
+      const ServerNotes notes(options.notes_directory);
+      return notes.is_waiting() || notes.has_just_restarted() ? Result<Done>(Done{})
+                                                              : lives(target, options.timeout);
+    }
     case ProbeMode::Readiness:
       return is_ready(target, options, time);
   }

@@ -31,10 +31,13 @@ constexpr std::string_view kKilledNote = "killed";
 constexpr std::string_view kAnyKilledNote = "any-killed";
 constexpr std::string_view kWaitingNote = "waiting";
 constexpr std::string_view kStartedNote = "started";
+constexpr std::string_view kRestartNote = "restart";
 constexpr std::string_view kReportedNote = "reported";
 
 /// After that the fault may be the leader's, and the usual checks tell whose it is.
 constexpr std::chrono::minutes kTimeToReachLeader{2};
+/// With the minute that the liveness probe needs to fail, this is the default time to start.
+constexpr std::chrono::minutes kTimeToRestart{4};
 /// A standby of 2.7 repeats a failed setup, and an error that is over by then is not reported.
 constexpr std::chrono::seconds kTimeToRetry{5};
 /// A server repeats a failed test of its seal every minute, and at most log levels says nothing
@@ -202,6 +205,15 @@ void ServerNotes::note_leader_killed(std::string_view cause) const {
 
 void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); }
 
+void ServerNotes::note_restart(int exit_code) const {
+  write(kRestartNote, "after exit code " + std::to_string(exit_code));
+}
+
+bool ServerNotes::has_just_restarted() const {
+  const auto age = age_of(kRestartNote);
+  return age && *age < kTimeToRestart;
+}
+
 bool ServerNotes::is_asked_to_restart(const std::string& account, const Countdown& time) const {
   const auto stale_for = age_of(kStaleNote);
   if (!stale_for || *stale_for > kAwaitsRestart || !knows_own_pod()) {
@@ -287,7 +299,10 @@ bool ServerNotes::report(const std::string& account) const {
   const std::string seal = seal_error();
   const auto killed = read(kKilledNote);
   const std::string kill = killed ? server_report(killed->at, killed->text) : "";
-  const std::string news = (stale ? "stale\n" : "") + error + fault + seal + kill + silent;
+  const auto restarted = read(kRestartNote);
+  const std::string restart = restarted ? server_report(restarted->at, restarted->text) : "";
+  const std::string news =
+      (stale ? "stale\n" : "") + error + fault + seal + kill + restart + silent;
   const auto reported = read(kReportedNote);
   if (news == (reported ? reported->text : "") || !knows_own_pod()) {
     return true;
@@ -303,6 +318,9 @@ bool ServerNotes::report(const std::string& account) const {
   annotations[kSilentPeersAnnotation] = value(!silent.empty(), silent);
   if (killed) {
     annotations[kLeaderKilledAnnotation] = kill;
+  }
+  if (restarted) {
+    annotations[kServerRestartedAnnotation] = restart;
   }
   const auto status =
       patch_own_pod(R"({"metadata":{"annotations":)" + boost::json::serialize(annotations) + "}}",

@@ -51,6 +51,8 @@ class ServerNotes {
   void note_started() const;
   void note_leader_killed(std::string_view cause) const;
   void note_other_leader_killed() const;
+  /// The server restarts inside its container.
+  void note_restart(int exit_code) const;
   /// Whether the server has a stale cache, and the operator has just now allowed its restart.
   bool is_asked_to_restart(const std::string& account, const Countdown& time) const;
 
@@ -69,6 +71,8 @@ class ServerNotes {
   // For the probe.
 
   bool is_waiting() const;
+  /// It has restarted inside its container, and gets the time to start that a new one gives.
+  bool has_just_restarted() const;
   bool is_joining() const;
   /// Although it does not serve, because no other server would do better.
   bool stays_in_services() const;

@@ -6,7 +6,6 @@
 #include "baokeeper/base/render_report.hpp"
 
 #include <chrono>
-#include <csignal>
 #include <cstdio>
 #include <filesystem>
 #include <fstream>
@@ -100,12 +99,9 @@ void await_turn(const std::string& members_file,
                 const std::string& data_directory,
                 const std::string& name) {
   constexpr std::chrono::milliseconds kOften{50};
-  // Process 1 gets no signal that it does not ask for.
-  const auto before = std::signal(SIGTERM, [](int) { ::_exit(0); });
   while (naming_in(members_file, name) == Naming::Later && is_empty(data_directory)) {
     std::this_thread::sleep_for(kOften);
   }
-  std::signal(SIGTERM, before);
 }
 
 }  // namespace baokeeper::pod

@@ -27,7 +27,7 @@ void await_own_namespace(const std::string& file, const std::string& own);
 Result<Done> await_permission(const RenderOptions& options, const std::string& name);
 
 /// For the server's own container, which is started by then: returns when it is the server's turn.
-/// One that is named for later waits for the first one of its cluster. A TERM ends the process.
+/// One that is named for later waits for the first one of its cluster.
 void await_turn(const std::string& members_file,
                 const std::string& data_directory,
                 const std::string& name);

@@ -12,6 +12,7 @@
 #include "serving/server_files.hpp"
 #include "serving/watchdog.hpp"
 #include "start/first_hosts.hpp"
+#include "start/own_restart.hpp"
 #include "start/server_start.hpp"
 #include "start/start_order.hpp"
 #include "start/trial_start.hpp"
@@ -98,6 +99,9 @@ class Supervisor {
   int run();
   /// The server has joined, and was ended for its trial start.
   bool starts_again() const { return ended_for_trial_ && !told_to_end_; }
+  bool has_crashed() const { return !told_to_end_ && !ended_for_trial_ && !restarts_; }
+  /// The next one needs its port.
+  void end_watchdog() const;
 
  private:
   bool start();
@@ -197,9 +201,12 @@ void Supervisor::finish() {
   if (told_to_end_ && exit_code_ == 0) {
     mark_clean_stop(options_.data_directory);
   }
-  if (starts_again() && watchdog_ > 0) {
+}
+
+void Supervisor::end_watchdog() const {
+  if (watchdog_ > 0) {
     ::kill(watchdog_, SIGKILL);
-    ::waitpid(watchdog_, nullptr, 0);  // the next one needs its port
+    ::waitpid(watchdog_, nullptr, 0);
   }
 }
 
@@ -344,6 +351,23 @@ int Supervisor::run() {
   }
 }
 
+/// All that a server waits for. A TERM ends the container meanwhile.
+void prepare_start(const SupervisorOptions& options) {
+  const EndAtTerm ends;
+  const std::string name = pod_name();
+  const std::string space = variable_or_empty("BAO_K8S_NAMESPACE");
+  await_turn(options.members, options.data_directory, name);
+  const auto renamed = rename_moved_voter(options.data_directory, name, space);
+  if (!renamed || *renamed) {
+    say(renamed ? "the data comes from another namespace, so Raft gets this server's new address"
+                : renamed.error().message);
+  }
+  await_start(options, name, space);
+  sit_out_election(options);
+  fill_first_hosts(options, name);
+  make_audit_files(audit_files_in_environment());
+}
+
 }  // namespace
 
 int supervise(const SupervisorOptions& options) {
@@ -356,29 +380,21 @@ int supervise(const SupervisorOptions& options) {
     say(masked.error().message);
     return kUsage;
   }
-  const std::string name = pod_name();
-  const std::string space = variable_or_empty("BAO_K8S_NAMESPACE");
-  await_turn(options.members, options.data_directory, name);
-  const auto renamed = rename_moved_voter(options.data_directory, name, space);
-  if (!renamed || *renamed) {
-    say(renamed ? "the data comes from another namespace, so Raft gets this server's new address"
-                : renamed.error().message);
-  }
-  await_start(options, name, space);
-  // Process 1 gets no signal that it does not ask for.
-  const auto on_term = std::signal(SIGTERM, [](int) { ::_exit(0); });
-  sit_out_election(options);
-  fill_first_hosts(options, name);
-  std::signal(SIGTERM, on_term);
-  make_audit_files(audit_files_in_environment());
+  OwnRestart restart(options);
+  prepare_start(options);
   const Signals signals;
   // Orphans come to us even where we are not process 1 (shareProcessNamespace).
   ::prctl(PR_SET_CHILD_SUBREAPER, 1);
   while (make_trial_start(options, signals)) {
     Supervisor supervisor(options, signals);
+    restart.server_starts();
     const int exit_code = supervisor.run();
-    if (!supervisor.starts_again()) {
+    if (!supervisor.starts_again() && !(supervisor.has_crashed() && restart.follows(exit_code))) {
       return exit_code;
+    }
+    supervisor.end_watchdog();
+    if (supervisor.has_crashed()) {
+      prepare_start(options);
     }
   }
   return 0;

@@ -262,6 +262,11 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     const auto waits = kube::text_at(*server, {"state", "waiting", "reason"});
     view.lacks_image = waits == "ErrImagePull" || waits == "ImagePullBackOff";
   }
+  const std::string_view restarted = kube::annotation_of(object, kServerRestartedAnnotation);
+  if (reported_since(restarted, view.started_at)) {
+    view.container_started_at = view.started_at;
+    view.started_at = restarted.substr(0, restarted.find(' '));
+  }
   const auto reported = [&](std::string_view annotation) {
     return reported_since(kube::annotation_of(object, annotation), view.started_at);
   };
@@ -282,7 +287,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   // The kubelet needs two probes to say so.
   view.ready = view.in_services && !view.stale_cache && view.not_serving.empty();
   const std::string_view noted = kube::annotation_of(object, kStartedWithAnnotation);
-  const std::string this_start = view.start() + " ";
+  const std::string this_start = view.container_start() + " ";
   view.started_with = noted.starts_with(this_start) ? noted.substr(this_start.size()) : view.image;
   view.runs_spec_image = view.running && view.started_with == view.image;
   // The kubelet has not started the changed image yet: the one that keeps ending is the one before.

@@ -12,13 +12,13 @@ from bench.measure.table import Table
 from dev.stage import control_plane, installation, workers
 from dev.stage.clients import api, elections, spread
 from dev.stage.clients.cluster import Cluster
-from dev.stage.clients.elections import PATIENCE_SECONDS, Known, crashes, steps_down
+from dev.stage.clients.elections import PATIENCE_SECONDS, Known, crashes, crashes_again, steps_down
 from dev.stage.control_plane import API_REFUSES, API_SILENT, DNS_SILENT, Fault
 from dev.stage.waiting import until
 
 REST_SECONDS = 30
 Loss = Callable[[Known, str], None]
-WORDS: dict[Loss, str] = {crashes: "crash", steps_down: "step-down"}
+WORDS: dict[Loss, str] = {crashes: "crash", crashes_again: "second crash", steps_down: "step-down"}
 
 
 class Run:
@@ -40,7 +40,7 @@ class Run:
         self._running = self._known.processes()
 
     def _get_fresh_leader(self) -> None:
-        """After a container's second crash the kubelet would wait ten seconds. A new pod starts afresh."""
+        """After a whole container's second crash the kubelet would wait ten seconds. A new pod starts afresh."""
         while (leader := until("a leader", self._cluster.leader)) in self._crashed:
             self._crashed.remove(leader)
             api.delete("Pod", self._cluster.namespace, leader)
@@ -104,7 +104,7 @@ def play(table: Table, cluster: Cluster) -> None:
     run.nobody_can_lead()
     run.servers_cut_off()
     for name, fault in (("silent", API_SILENT), ("refusing", API_REFUSES)):
-        run.away(name, [fault], crashes)
+        run.away(name, [fault], crashes, crashes_again)
         run.away(name, [fault], steps_down)
     run.away("silent without DNS", [API_SILENT, DNS_SILENT], crashes, steps_down)
     of_servers, of_operators = requests_at_rest(cluster, REST_SECONDS)

@@ -78,6 +78,12 @@ def crashes(known: Known, leader: str) -> None:
     node.kill(node.running_now(known.pods[leader]))
 
 
+def crashes_again(known: Known, _leader: str) -> None:
+    """Only the server, and the one to which the Service still leads. The kubelet would delay its restart."""
+    (pod,) = (pod for pod in known.pods.values() if pod["metadata"]["labels"].get("openbao-active") == "true")
+    node.kill(node.server_below(node.running_now(pod)))
+
+
 def hangs_and_crashes(known: Known, leader: str) -> None:
     """Its pod neither answers nor refuses for a while, as when its node is short of memory."""
     first = node.running_now(known.pods[leader])

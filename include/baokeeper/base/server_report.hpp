@@ -24,6 +24,8 @@ inline constexpr std::chrono::seconds kRestartLasts{5};
 inline constexpr std::string_view kNotServingAnnotation = "openbao.org/not-serving";
 /// It led and was killed for that. This report also counts after the end of its container.
 inline constexpr std::string_view kLeaderKilledAnnotation = "openbao.org/leader-killed";
+/// The server has restarted inside its container at that time, which the pod's status cannot tell.
+inline constexpr std::string_view kServerRestartedAnnotation = "openbao.org/server-restarted";
 /// The server cannot use its seal any more. The text is its error.
 inline constexpr std::string_view kSealErrorAnnotation = "openbao.org/seal-error";
 /// These pods do not answer its datagrams. The text is their names, with a blank between two.

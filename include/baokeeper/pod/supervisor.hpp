@@ -1,9 +1,10 @@
 // `baokeeper pod run`: process 1 of the server's container. It starts the server when its turn has
 // come, hands signals on, reaps orphans, tells the server when its certificate has changed and the
-// operator when the data volume gets full, and ends when the server does. The server of a pod that
-// is deleted serves on for a moment, until no node sends clients there. It kills only a server that
-// does not serve (serving/watchdog.hpp). A trial start comes first (start/trial_start.hpp). Uses
-// signals and waits for any child, so it is for a process of its own.
+// operator when the data volume gets full, and ends when the server does (but see
+// start/own_restart.hpp). The server of a pod that is deleted serves on for a moment, until no node
+// sends clients there. It kills only a server that does not serve (serving/watchdog.hpp). A trial
+// start comes first (start/trial_start.hpp). Uses signals and waits for any child, so it is for a
+// process of its own.
 #pragma once
 
 #include "baokeeper/base/members.hpp"

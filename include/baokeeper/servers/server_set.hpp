@@ -61,17 +61,18 @@ struct PodView {
   bool runs_spec_image = false;  // it runs, and was started from `image`
   bool lacks_image = false;      // the container cannot get `image`
   bool deleting = false;
-  bool labelled_server = false;       // carries the label that Services select servers by
-  bool labelled_leaving = false;      // the same label says that it is on its way out
-  bool labelled_active = false;       // openbao-active=true: a hint, never proof
-  bool labelled_initialized = false;  // openbao-initialized=true, the same
-  bool found_no_data = false;         // its init container found an empty data directory
-  bool waits_for_name = false;        // ... and waits until <c>-members names the server
-  bool admitted = false;              // it was told that it is named
-  std::string config_hash;            // of the configuration that its template was made for
-  std::string rendered_hash;          // of the one that its init container used; "" = not told
-  std::string settings;               // of a read replica: hash of what spec asked of it
-  std::string started_at;             // of the running container
+  bool labelled_server = false;        // carries the label that Services select servers by
+  bool labelled_leaving = false;       // the same label says that it is on its way out
+  bool labelled_active = false;        // openbao-active=true: a hint, never proof
+  bool labelled_initialized = false;   // openbao-initialized=true, the same
+  bool found_no_data = false;          // its init container found an empty data directory
+  bool waits_for_name = false;         // ... and waits until <c>-members names the server
+  bool admitted = false;               // it was told that it is named
+  std::string config_hash;             // of the configuration that its template was made for
+  std::string rendered_hash;           // of the one that its init container used; "" = not told
+  std::string settings;                // of a read replica: hash of what spec asked of it
+  std::string started_at;              // of the running server, as far as its pod has told
+  std::string container_started_at{};  // only if the server has restarted in it since
   std::int64_t restarts = 0;
   std::optional<int> last_exit;  // exit code of the container's last end
   std::string last_words;        // its termination message
@@ -115,7 +116,12 @@ struct PodView {
   /// One whose audit device fails, or whose cache is stale, is not Ready and replicates all the
   /// same.
   bool may_follow() const { return ready || stale_cache || !not_serving.empty(); }
-  /// Names one start of the container: what a server answered proves nothing after the next start.
+  /// Names one start of the container, and so the image that it runs.
+  std::string container_start() const {
+    return uid + "/" + std::to_string(restarts) + "/" +
+           (container_started_at.empty() ? started_at : container_started_at);
+  }
+  /// Names one start of the server: what it answered proves nothing after the next start.
   std::string start() const { return uid + "/" + std::to_string(restarts) + "/" + started_at; }
   /// The same as start() == name, without an allocation.
   bool has_start(std::string_view name) const {

@@ -144,7 +144,7 @@ async::Task<Outcome> patch_pod(const Services& services,
   auto body = resources::with_server_image(
       ref, pod.uid, step.image, step.revision.empty() ? pod.revision : step.revision);
   kube::make_at(body, {"metadata", "annotations"})[servers::kStartedWithAnnotation] =
-      pod.start() + " " + pod.started_with;
+      pod.container_start() + " " + pod.started_with;
   auto written = co_await services.api.apply(ref, std::move(body), as_operations());
   if (!written) {
     co_return outcome_of(written.error());

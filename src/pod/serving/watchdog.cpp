@@ -131,7 +131,7 @@ std::string Watchdog::ask_about_kill(Elapsed now) {
   return why_not_killed(succession);
 }
 
-/// The container ends with the server, so the note comes first. It is not waited for: it may be on
+/// The watchdog ends with the server, so the note comes first. It is not waited for: it may be on
 /// the disk that hangs.
 void Watchdog::kill_leader(const std::string& cause) {
   announce_kill(peer_answers_);

@@ -66,6 +66,18 @@ void Signals::restore() const {
   }
 }
 
+EndAtTerm::EndAtTerm() : handler_(std::signal(SIGTERM, [](int) { ::_exit(0); })) {
+  sigset_t term;
+  sigemptyset(&term);
+  sigaddset(&term, SIGTERM);
+  ::sigprocmask(SIG_UNBLOCK, &term, &blocked_);
+}
+
+EndAtTerm::~EndAtTerm() {
+  ::sigprocmask(SIG_SETMASK, &blocked_, nullptr);
+  std::signal(SIGTERM, handler_);
+}
+
 pid_t start_server(const std::vector<std::string>& command,
                    const Signals& signals,
                    ServerWatch& watch,

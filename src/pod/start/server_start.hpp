@@ -33,6 +33,22 @@ class Signals {
   Descriptor descriptor_;
 };
 
+/// While it lives a TERM ends this process, also one that Signals has held back. Process 1 gets no
+/// signal that it does not ask for.
+class EndAtTerm {
+ public:
+  EndAtTerm();
+  EndAtTerm(const EndAtTerm&) = delete;
+  EndAtTerm& operator=(const EndAtTerm&) = delete;
+  EndAtTerm(EndAtTerm&&) = delete;
+  EndAtTerm& operator=(EndAtTerm&&) = delete;
+  ~EndAtTerm();
+
+ private:
+  sighandler_t handler_;
+  sigset_t blocked_{};
+};
+
 /// Gives the server's process, or a negative number. One whose command cannot be run ends at once,
 /// with 127 or kNotRunnable. `message_file`: of the termination message, or "". `own_group`: it
 /// leads a process group, which its plugins join.

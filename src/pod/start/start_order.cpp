@@ -47,8 +47,6 @@ class Waiting {
   explicit Waiting(const SupervisorOptions& options)
       : account_(options.account),
         notes_(options.notes_directory),
-        // Process 1 gets no signal that it does not ask for.
-        on_term_(std::signal(SIGTERM, [](int) { ::_exit(0); })),
         on_child_(std::signal(SIGCHLD, SIG_IGN)) {
     notes_.note_waiting(true);
   }
@@ -59,7 +57,6 @@ class Waiting {
   ~Waiting() {
     notes_.note_waiting(false);
     std::signal(SIGCHLD, on_child_);
-    std::signal(SIGTERM, on_term_);
   }
 
   /// Writes kRaftLogAnnotation, and tries again until that has worked. It never blocks.
@@ -81,7 +78,7 @@ class Waiting {
  private:
   std::string account_;
   ServerNotes notes_;
-  sighandler_t on_term_;
+  EndAtTerm ends_;
   sighandler_t on_child_;
   Check report_;
   bool is_reported_ = false;

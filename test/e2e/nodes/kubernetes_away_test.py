@@ -17,6 +17,7 @@ from dev.stage.waiting import until
 
 OUTAGE_SECONDS = 70
 NEW_POD_SECONDS = 10  # a question to a silent DNS costs twice as much, or more
+RESTART_SECONDS = 9  # the kubelet's shortest delay is ten
 JOIN_SECONDS = 30  # one question of the leader to a silent DNS takes 40
 # The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
@@ -76,6 +77,25 @@ class KubernetesAway(WorkersStory, StoreStory):
 
     def test_elections_while_the_api_server_is_silent(self):
         self.play_elections("silent", API_SILENT, elections.hangs_and_crashes)
+
+    def test_a_server_crashes_again_and_again(self):
+        """The kubelet would wait 10 s and then 20 s, while no Service can leave that server."""
+        self.wait_labels(self.create())
+        known = elections.Known(self.vault)
+        with during(API_SILENT, DNS_SILENT):
+            held = [self.elect(known, "first", elections.crashes)]
+            for name in ("second", "third", "fourth"):
+                held.append(self.elect(known, name, elections.crashes_again))
+                self.assertLess(held[-1].active, RESTART_SECONDS, name)
+            running = known.processes()
+        known.wait_back()
+        self.assertEqual(known.restarted(running), [])
+        self.assertEqual([write for seen in held for write in seen.lost()], [])
+
+        def report():
+            return api.at(api.get("Pod", self.namespace, held[0].former), "metadata", "annotations", "openbao.org/server-restarted", default="")
+
+        until("the pod to tell of its last crash", lambda: report().endswith(" after exit code 137"), 60, 0.5, report)
 
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""

@@ -1,5 +1,6 @@
 #include "baokeeper/servers/read.hpp"
 
+#include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <gtest/gtest.h>
@@ -23,6 +24,30 @@ TEST(Ordinal, AChangedImageRunsOnceTheServerHasRestarted) {
   EXPECT_FALSE(runs_it("u/1/T old:1"));
   EXPECT_TRUE(runs_it("u/0/S old:1"));
   EXPECT_TRUE(runs_it("u/1/T new:1")) << "it was taken back before the kubelet acted";
+}
+
+TEST(PodView, ARestartInsideTheContainerIsAnotherStartOfTheSameImage) {
+  auto pod = parse(R"({
+    "metadata": {"name": "c-0", "uid": "u", "annotations": {
+      "openbao.org/started-with": "u/1/2027-01-15T08:00:00Z old:1",
+      "openbao.org/not-serving": "2027-01-15T08:01:00Z its disk hangs"}},
+    "spec": {"containers": [{"name": "openbao", "image": "new:1"}]},
+    "status": {"containerStatuses": [{"name": "openbao", "restartCount": 1,
+                 "state": {"running": {"startedAt": "2027-01-15T08:00:00Z"}}}]}})");
+  const auto view_after = [&pod](const char* report) {
+    kube::make_at(pod, {"metadata", "annotations"})[kServerRestartedAnnotation] = report;
+    return view_pod(pod, "c").value_or(PodView{});
+  };
+  const PodView before = view_after("");
+  EXPECT_EQ(view_after("2027-01-15T07:59:00Z after exit code 2").start(), before.start())
+      << "that was in an earlier container";
+  const PodView after = view_after("2027-01-15T08:02:00Z after exit code 137");
+  EXPECT_FALSE(after.has_start(before.start()));
+  EXPECT_TRUE(after.has_start(after.start()));
+  EXPECT_EQ(after.container_start(), before.start());
+  EXPECT_EQ(after.started_with, "old:1");
+  EXPECT_EQ(before.not_serving, "its disk hangs");
+  EXPECT_EQ(after.not_serving, "");
 }
 
 TEST(PodView, CrashesOfTheImageBeforeDoNotCountAgainstAChangedOne) {

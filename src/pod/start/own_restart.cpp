@@ -1,0 +1,63 @@
+#include "own_restart.hpp"
+
+#include "../hold.hpp"
+#include "../own_pod.hpp"
+#include "../server_notes.hpp"
+#include "server_start.hpp"
+
+#include <fmt/format.h>
+
+#include <fstream>
+
+namespace baokeeper::pod {
+namespace {
+
+/// After such a run the kubelet forgets a container's earlier crashes.
+constexpr std::chrono::minutes kKubeletRemembers{10};
+constexpr std::chrono::seconds kShortRun{10};
+constexpr int kMostShortRuns = 5;
+/// OpenBao's exit code when it refuses its configuration or its seal.
+constexpr int kGaveUp = 1;
+constexpr std::chrono::seconds kTimeForApiServer{1};
+
+/// Plugins outlive their server, and are then ours. Nobody waits for them, because their disk may
+/// hang.
+void kill_children() {
+  std::ifstream children("/proc/thread-self/children");
+  for (pid_t child = 0; children >> child;) {
+    ::kill(child, SIGKILL);
+  }
+}
+
+}  // namespace
+
+bool is_worth_own_restart(const Crash& crash) {
+  return !crash.is_first_container && crash.container_ran < kKubeletRemembers &&
+         crash.exit_code != kGaveUp && crash.short_runs <= kMostShortRuns;
+}
+
+OwnRestart::OwnRestart(const SupervisorOptions& options)
+    : options_(options),
+      is_first_container_(options.notes_directory.empty() ||
+                          !ServerNotes(options.notes_directory).has_started()),
+      container_began_(uptime()) {}
+
+void OwnRestart::server_starts() { server_began_ = uptime(); }
+
+bool OwnRestart::follows(int exit_code) {
+  short_runs_ = uptime() - server_began_ < kShortRun ? short_runs_ + 1 : 0;
+  const Crash crash{exit_code, is_first_container_, uptime() - container_began_, short_runs_};
+  if (!is_worth_own_restart(crash) || !knows_own_pod() ||
+      api_server_answers(options_.account, Countdown(kTimeForApiServer))) {
+    return false;
+  }
+  say(
+      fmt::format("the server has ended with exit code {}. It restarts in this container, because "
+                  "the API server does not answer and the kubelet would delay the restart",
+                  exit_code));
+  kill_children();
+  ServerNotes(options_.notes_directory).note_restart(exit_code);
+  return true;
+}
+
+}  // namespace baokeeper::pod
