@@ -83,6 +83,10 @@ std::string state_of(const Object& pod, bool is_silent) {
     state += ", restarted " + (restarts == 1 ? "once" : std::to_string(restarts) + " times") +
              ", last after " + std::string(last);
   }
+  const std::string_view inside = kube::annotation_of(pod, kServerRestartedAnnotation);
+  if (const auto blank = inside.find(' '); blank != std::string_view::npos) {
+    state += ", restarted inside its container " + without_secrets(inside.substr(blank + 1));
+  }
   return state;
 }
 

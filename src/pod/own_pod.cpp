@@ -96,10 +96,13 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
   return patch_pod(variable("BAO_K8S_POD_NAME"), std::move(patch), account, time);
 }
 
+bool is_api_server_away(const Result<int>& status) {
+  return !status || *status == 429 || *status >= 500;
+}
+
 bool api_server_answers(const std::string& account, const Countdown& time) {
   const auto request = request_for_pods("/" + variable("BAO_K8S_POD_NAME"), account);
-  const auto status = request ? get_status(api_server(account), *request, time) : request.error();
-  return status && *status != 429 && *status < 500;
+  return request && !is_api_server_away(get_status(api_server(account), *request, time));
 }
 
 bool needs_time_to_leave(const std::string& account, const Countdown& time) {

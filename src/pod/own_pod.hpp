@@ -36,7 +36,8 @@ Result<int> patch_pod(const std::string& name,
                       const Countdown& time);
 Result<int> patch_own_pod(std::string patch, const std::string& account, const Countdown& time);
 
-/// False also where it is overloaded, or lacks its storage.
+/// Of a request's HTTP status. True also where the API server is overloaded, or lacks its storage.
+bool is_api_server_away(const Result<int>& status);
 bool api_server_answers(const std::string& account, const Countdown& time);
 
 /// Whether the pod is being deleted, or is still the one of Service <c>-active; false where nobody

@@ -32,6 +32,7 @@ constexpr std::string_view kAnyKilledNote = "any-killed";
 constexpr std::string_view kWaitingNote = "waiting";
 constexpr std::string_view kStartedNote = "started";
 constexpr std::string_view kRestartNote = "restart";
+constexpr std::string_view kApiServerAwayNote = "api-server-away";
 constexpr std::string_view kReportedNote = "reported";
 
 /// After that the fault may be the leader's, and the usual checks tell whose it is.
@@ -206,7 +207,19 @@ void ServerNotes::note_leader_killed(std::string_view cause) const {
 void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); }
 
 void ServerNotes::note_restart(int exit_code) const {
-  write(kRestartNote, "after exit code " + std::to_string(exit_code));
+  std::string times = "once";
+  if (const auto before = read(kRestartNote)) {
+    int count = 1;  // stays where the text begins with "once"
+    std::from_chars(before->text.data(), before->text.data() + before->text.size(), count);
+    times = std::to_string(count + 1) + " times";
+  }
+  write(kRestartNote, times + ", last after exit code " + std::to_string(exit_code));
+}
+
+void ServerNotes::note_api_server_away() const { write(kApiServerAwayNote, ""); }
+
+std::optional<std::chrono::milliseconds> ServerNotes::since_api_server_away() const {
+  return age_of(kApiServerAwayNote);
 }
 
 bool ServerNotes::has_just_restarted() const {

@@ -51,8 +51,11 @@ class ServerNotes {
   void note_started() const;
   void note_leader_killed(std::string_view cause) const;
   void note_other_leader_killed() const;
-  /// The server restarts inside its container.
+  /// The server restarts inside its container. They are counted for the whole pod.
   void note_restart(int exit_code) const;
+  /// A request to it has failed. That outlasts the container.
+  void note_api_server_away() const;
+  std::optional<std::chrono::milliseconds> since_api_server_away() const;
   /// Whether the server has a stale cache, and the operator has just now allowed its restart.
   bool is_asked_to_restart(const std::string& account, const Countdown& time) const;
 

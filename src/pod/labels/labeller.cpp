@@ -3,6 +3,8 @@
 #include "../atomic_file.hpp"
 #include "../hold.hpp"
 #include "../own_pod.hpp"
+#include "../server_notes.hpp"
+#include "../serving/check.hpp"
 #include "../serving/measurements.hpp"
 #include "decide_labels.hpp"
 
@@ -29,6 +31,7 @@ constexpr Time kFirstWriteTime{1000};
 constexpr Time kLongestWriteTime{4000};
 constexpr Time kPauseAfterSilence{500};
 constexpr Time kPauseAfterRefusal{5000};
+constexpr Time kBetweenOutageNotes{5000};
 /// Clients wait for these two.
 constexpr Time kTimeToList{500};
 constexpr Time kTimeForFormerLeader{150};
@@ -86,8 +89,11 @@ bool unlabel_dead_leaders(const WatchedConfig& config, const std::string& accoun
 
 class LabelKeeper {
  public:
-  LabelKeeper(WatchedConfig config, std::string account, int wakes)
-      : config_(std::move(config)), account_(std::move(account)), wakes_(wakes) {}
+  LabelKeeper(WatchedConfig config, const SupervisorOptions& options, int wakes)
+      : config_(std::move(config)),
+        account_(options.account),
+        notes_(options.notes_directory),
+        wakes_(wakes) {}
 
   [[noreturn]] void run() {
     for (;;) {
@@ -121,8 +127,20 @@ class LabelKeeper {
       return;
     }
     plan_.failed();
+    if (is_api_server_away(status)) {
+      note_outage();
+    }
     patience_ = std::min(2 * patience_, kLongestWriteTime);
     Countdown(status && *status < 500 ? kPauseAfterRefusal : kPauseAfterSilence).wait(-1, 0);
+  }
+
+  /// From a process of its own, because the notes may be on a disk that hangs.
+  void note_outage() {
+    noting_.collect(uptime());
+    noting_.repeat(uptime(), kBetweenOutageNotes, [this] {
+      notes_.note_api_server_away();
+      return std::string();
+    });
   }
 
   void rest() {
@@ -143,6 +161,8 @@ class LabelKeeper {
 
   WatchedConfig config_;
   std::string account_;
+  ServerNotes notes_;
+  Check noting_;
   int wakes_;
   LabelPlan plan_;
   Time awake_until_ = uptime() + kStaysAwake;
@@ -168,7 +188,8 @@ void Labeller::start(const SupervisorOptions& options) {
   process_ = ::fork();
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
-    LabelKeeper(read_watched_config(*config), options.account, wakes_.get()).run();
+    std::signal(SIGCHLD, SIG_IGN);  // its own children need no reaping then
+    LabelKeeper(read_watched_config(*config), options, wakes_.get()).run();
   }
 }
 

@@ -14,11 +14,19 @@ namespace {
 
 /// After such a run the kubelet forgets a container's earlier crashes.
 constexpr std::chrono::minutes kKubeletRemembers{10};
-constexpr std::chrono::seconds kShortRun{10};
+constexpr std::chrono::seconds kShortRun{3};
 constexpr int kMostShortRuns = 5;
 /// OpenBao's exit code when it refuses its configuration or its seal.
 constexpr int kGaveUp = 1;
 constexpr std::chrono::seconds kTimeForApiServer{1};
+/// Controllers and kube-proxy need up to a minute longer than the API server to return.
+constexpr std::chrono::minutes kTimeForServices{2};
+
+bool can_services_change(const SupervisorOptions& options) {
+  const auto away = ServerNotes(options.notes_directory).since_api_server_away();
+  return (!away || *away >= kTimeForServices) &&
+         api_server_answers(options.account, Countdown(kTimeForApiServer));
+}
 
 /// Plugins outlive their server, and are then ours. Nobody waits for them, because their disk may
 /// hang.
@@ -47,14 +55,13 @@ void OwnRestart::server_starts() { server_began_ = uptime(); }
 bool OwnRestart::follows(int exit_code) {
   short_runs_ = uptime() - server_began_ < kShortRun ? short_runs_ + 1 : 0;
   const Crash crash{exit_code, is_first_container_, uptime() - container_began_, short_runs_};
-  if (!is_worth_own_restart(crash) || !knows_own_pod() ||
-      api_server_answers(options_.account, Countdown(kTimeForApiServer))) {
+  if (!is_worth_own_restart(crash) || !knows_own_pod() || can_services_change(options_)) {
     return false;
   }
-  say(
-      fmt::format("the server has ended with exit code {}. It restarts in this container, because "
-                  "the API server does not answer and the kubelet would delay the restart",
-                  exit_code));
+  say(fmt::format(
+      "the server has ended with exit code {}. It restarts in this container, because "
+      "the API server is away or has only just returned, and the kubelet would delay the restart",
+      exit_code));
   kill_children();
   ServerNotes(options_.notes_directory).note_restart(exit_code);
   return true;

@@ -1,7 +1,7 @@
 // A crashed server's restart inside its container. The kubelet delays a container's second restart
-// within ten minutes, by up to five minutes. While the API server is away, no Service can leave
-// that pod, so its clients would wait as long. At any other time the container ends, because people
-// and their alerts look for crashes in the pod's status.
+// within ten minutes, by up to five minutes. While the API server is away and for a moment after,
+// no Service can leave that pod, so its clients would wait as long. At any other time the container
+// ends, because people and their alerts look for crashes in the pod's status.
 #pragma once
 
 #include "baokeeper/pod/supervisor.hpp"

@@ -9,7 +9,7 @@ from dev.stage import installation, workers
 from dev.stage.cases.store_story import StoreStory
 from dev.stage.cases.story import main
 from dev.stage.cases.workers_story import WorkersStory
-from dev.stage.clients import api, backing_up, elections, outage, spread
+from dev.stage.clients import api, backing_up, elections, outage, plugin, spread
 from dev.stage.clients.cluster import VERSION, is_ready
 from dev.stage.control_plane import API_REFUSES, API_SILENT, DNS_SILENT, KUBELETS_CUT_OFF, during
 from dev.stage.more_nodes import nodes
@@ -80,6 +80,7 @@ class KubernetesAway(WorkersStory, StoreStory):
 
     def test_a_server_crashes_again_and_again(self):
         """The kubelet would wait 10 s and then 20 s, while no Service can leave that server."""
+        plugin.build()
         self.wait_labels(self.create())
         known = elections.Known(self.vault)
         with during(API_SILENT, DNS_SILENT):
@@ -87,15 +88,17 @@ class KubernetesAway(WorkersStory, StoreStory):
             for name in ("second", "third", "fourth"):
                 held.append(self.elect(known, name, elections.crashes_again))
                 self.assertLess(held[-1].active, RESTART_SECONDS, name)
-            running = known.processes()
+        held.append(self.elect(known, "after_the_outage", elections.crashes_again))
+        self.assertLess(held[-1].active, RESTART_SECONDS)
+        running = known.processes()
         known.wait_back()
         self.assertEqual(known.restarted(running), [])
         self.assertEqual([write for seen in held for write in seen.lost()], [])
 
-        def report():
-            return api.at(api.get("Pod", self.namespace, held[0].former), "metadata", "annotations", "openbao.org/server-restarted", default="")
+        def status():
+            return plugin.run("status", self.vault.name, "-n", self.namespace).stdout
 
-        until("the pod to tell of its last crash", lambda: report().endswith(" after exit code 137"), 60, 0.5, report)
+        until("status to count the crashes", lambda: "inside its container 4 times, last after exit code 137" in status(), 60, 1, status)
 
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""

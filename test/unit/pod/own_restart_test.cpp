@@ -76,6 +76,16 @@ TEST_F(OwnRestartTest, HidesNoCrashFromAnApiServerThatAnswers) {
   EXPECT_FALSE(notes().has_just_restarted());
 }
 
+TEST_F(OwnRestartTest, FollowsACrashJustAfterAnOutage) {
+  notes().note_started();
+  notes().note_api_server_away();
+  const auto back = api(kOwnPod);
+  Forked pod = container();
+  ASSERT_TRUE(has_started(1));
+  pod.kill(SIGUSR1);
+  EXPECT_TRUE(has_started(2));
+}
+
 TEST_F(OwnRestartTest, GivesUpAServerThatKeepsCrashing) {
   notes().note_started();
   const auto away = api(kWithoutStorage);
