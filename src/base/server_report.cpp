@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
+#include <charconv>
 
 namespace baokeeper {
 namespace {
@@ -104,6 +105,12 @@ std::optional<std::string> reported_since(std::string_view report, std::string_v
     return std::nullopt;
   }
   return std::string(report.substr(blank + 1));
+}
+
+int restarts_in(std::string_view text) {
+  int count = text.starts_with("once") ? 1 : 0;
+  std::from_chars(text.data(), text.data() + text.size(), count);
+  return count;
 }
 
 std::optional<std::chrono::system_clock::time_point> time_of_answer(std::string_view request,

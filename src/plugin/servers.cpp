@@ -76,16 +76,17 @@ std::string state_of(const Object& pod, bool is_silent) {
             : text_at(pod, {"status", "phase"}) == "Running" ? "running, not ready"
                                                              : "starting";
   }
-  // An upgrade restarts each server once, which is no news.
+  const std::string_view report = kube::annotation_of(pod, kServerRestartedAnnotation);
+  const int inside = restarts_in(report.substr(report.find(' ') + 1));
+  const auto restarts = number_at(container, {"restartCount"}) + inside;
+  const std::string times = restarts == 1 ? "once" : std::to_string(restarts) + " times";
   const auto last = text_at(container, {"lastState", "terminated", "reason"});
-  if (const auto restarts = number_at(container, {"restartCount"});
-      restarts > 0 && !last.empty() && last != "Completed") {
-    state += ", restarted " + (restarts == 1 ? "once" : std::to_string(restarts) + " times") +
-             ", last after " + std::string(last);
+  if (inside > 0) {
+    return state + ", restarted " + times + ", " + std::to_string(inside) + " inside its container";
   }
-  const std::string_view inside = kube::annotation_of(pod, kServerRestartedAnnotation);
-  if (const auto blank = inside.find(' '); blank != std::string_view::npos) {
-    state += ", restarted inside its container " + without_secrets(inside.substr(blank + 1));
+  // An upgrade restarts each server once, which is no news.
+  if (restarts > 0 && !last.empty() && last != "Completed") {
+    state += ", restarted " + times + ", last after " + std::string(last);
   }
   return state;
 }

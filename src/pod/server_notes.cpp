@@ -207,12 +207,8 @@ void ServerNotes::note_leader_killed(std::string_view cause) const {
 void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); }
 
 void ServerNotes::note_restart(int exit_code) const {
-  std::string times = "once";
-  if (const auto before = read(kRestartNote)) {
-    int count = 1;  // stays where the text begins with "once"
-    std::from_chars(before->text.data(), before->text.data() + before->text.size(), count);
-    times = std::to_string(count + 1) + " times";
-  }
+  const int before = restarts_in(read(kRestartNote).value_or(Note{}).text);
+  const std::string times = before == 0 ? "once" : std::to_string(before + 1) + " times";
   write(kRestartNote, times + ", last after exit code " + std::to_string(exit_code));
 }
 

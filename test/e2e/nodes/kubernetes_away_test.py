@@ -98,7 +98,7 @@ class KubernetesAway(WorkersStory, StoreStory):
         def status():
             return plugin.run("status", self.vault.name, "-n", self.namespace).stdout
 
-        until("status to count the crashes", lambda: "inside its container 4 times, last after exit code 137" in status(), 60, 1, status)
+        until("status to count the crashes", lambda: "restarted 5 times, 4 inside its container" in status(), 60, 1, status)
 
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""
