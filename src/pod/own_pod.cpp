@@ -105,10 +105,10 @@ bool api_server_answers(const std::string& account, const Countdown& time) {
   return request && !is_api_server_away(get_status(api_server(account), *request, time));
 }
 
-bool needs_time_to_leave(const std::string& account, const Countdown& time) {
+Departure read_departure(const std::string& account, const Countdown& time) {
   const boost::json::object metadata = own_metadata(account, time);
-  return metadata.contains("deletionTimestamp") ||
-         json_members::text_at(metadata, {"labels", "openbao-active"}) == "true";
+  return {.is_deleted = metadata.contains("deletionTimestamp"),
+          .is_active = json_members::text_at(metadata, {"labels", "openbao-active"}) == "true"};
 }
 
 std::optional<std::chrono::system_clock::time_point> time_of_restart_request(

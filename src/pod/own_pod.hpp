@@ -40,9 +40,12 @@ Result<int> patch_own_pod(std::string patch, const std::string& account, const C
 bool is_api_server_away(const Result<int>& status);
 bool api_server_answers(const std::string& account, const Countdown& time);
 
-/// Whether the pod is being deleted, or is still the one of Service <c>-active; false where nobody
-/// answers in time.
-bool needs_time_to_leave(const std::string& account, const Countdown& time);
+struct Departure {
+  bool is_deleted = false;
+  bool is_active = false;  // it is still the pod of Service <c>-active
+};
+/// Of a pod whose container is told to end. Neither holds where nobody answers in time.
+Departure read_departure(const std::string& account, const Countdown& time);
 
 /// When the operator answered the report of a stale cache by asking for a restart.
 std::optional<std::chrono::system_clock::time_point> time_of_restart_request(

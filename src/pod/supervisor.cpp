@@ -110,6 +110,7 @@ class Supervisor {
   bool serves_on(int signal);
   void end_now();
   void finish();
+  void keep_address() const;
   void restart_if_asked();
   void stop_if_overwritten();
   bool reap();
@@ -135,6 +136,7 @@ class Supervisor {
   bool ended_for_trial_ = false;
   bool looked_ = false;  // at the version, since a change was seen
   bool told_of_early_certificate_ = false;
+  Departure departure_;
   std::optional<Countdown> turn_;
   std::optional<Countdown> leaving_;  // the pod is deleted, and clients may still come
 };
@@ -177,8 +179,11 @@ void Supervisor::forward() {
 /// that second would leave Service <c>-active empty for another two. That holds for a leader that
 /// gets a new image, too, because the server before it has just become Ready.
 bool Supervisor::serves_on(int signal) {
-  if (signal != SIGTERM || leaving_ || !knows_own_pod() ||
-      !needs_time_to_leave(options_.account, Countdown(kAskingTime))) {
+  if (signal != SIGTERM || leaving_ || !knows_own_pod()) {
+    return false;
+  }
+  departure_ = read_departure(options_.account, Countdown(kAskingTime));
+  if (!departure_.is_deleted && !departure_.is_active) {
     return false;
   }
   leaving_.emplace(options_.leaving_time);
@@ -200,6 +205,17 @@ void Supervisor::finish() {
   }
   if (told_to_end_ && exit_code_ == 0) {
     mark_clean_stop(options_.data_directory);
+  }
+  if (departure_.is_deleted && departure_.is_active) {
+    keep_address();
+  }
+}
+
+/// Nodes send the clients of Service <c>-active here for up to a second after the hand-over. A pod
+/// that is still there refuses them, so they try again at once. One that is gone lets them wait.
+void Supervisor::keep_address() const {
+  const Countdown time(options_.leaving_time);
+  while (time.wait(signals_.descriptor(), POLLIN) && signals_.next() == 0) {
   }
 }
 

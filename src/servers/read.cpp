@@ -250,6 +250,13 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {
       view.image = kube::text_at(*container, {"image"});
       view.memory_limit = kube::text_at(*container, {"resources", "limits", "memory"});
+      // The program that keeps /etc/hosts writes the labels, too.
+      view.labels_itself =
+          std::ranges::any_of(kube::array_at(*container, {"volumeMounts"}), [](const auto& mount) {
+            return mount.is_object() &&
+                   kube::text_at(mount.get_object(), {"mountPath"}) == "/etc/hosts" &&
+                   kube::text_at(mount.get_object(), {"name"}) == "config-rendered";
+          });
     }
   }
   const kube::Object* server = container_status(object);

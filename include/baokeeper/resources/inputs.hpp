@@ -73,6 +73,8 @@ struct Inputs {
   bool pods_carry_component = true;
   /// False while a running voter lacks api::kForwardsReadsLabel, so that no Service selects by it.
   bool pods_forward_reads = true;
+  /// Every pod takes the label openbao-active from a former leader, without the operator.
+  bool pods_label_themselves = true;
   /// Of the StatefulSet that is rendered; "" is the one without, with which a cluster starts.
   std::string revision;
   /// A label of the pods that clients reach, where not all servers of the cluster are those: key

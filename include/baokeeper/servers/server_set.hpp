@@ -93,6 +93,7 @@ struct PodView {
   WallTime ends_by{};  // of a pod that is deleted: when the time that it has to end is over
   VolumeRoom room = VolumeRoom::Unknown;  // of its data volume; of one that does not tell unknown
   bool forwards_reads = false;            // as a standby it asks the leader for everything
+  bool labels_itself = false;             // its program writes openbao-active, and OpenBao does not
   bool serves_acme = false;               // it has the listener of tls.mode ACME
   /// Another operator made it. Its program kills the server as soon as the pod is to end, so that a
   /// leader has no time to hand over.

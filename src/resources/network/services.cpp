@@ -181,8 +181,8 @@ Object acme_service(const Inputs& inputs) {
   return object;
 }
 
-/// Without publishNotReadyAddresses. With it a crashed leader would share the clients with the next
-/// one for another second, because kube-proxy changes its rules only once a second.
+/// The label alone decides. After an outage of its own, Kubernetes calls the pods of living nodes
+/// not Ready, and can then be unable to change the endpoints for a minute.
 Object active_service(const Inputs& inputs) {
   Object object =
       new_object(kube::kServices, inputs.cluster, api::active_service_name(inputs.cluster));
@@ -190,6 +190,9 @@ Object active_service(const Inputs& inputs) {
       {"type", "ClusterIP"},
       {"selector", unless_empty(leader_selector(inputs), inputs.cluster)},
       {"ports", with_extra_ports(client_port(inputs, "api", api::kApiPort), inputs.cluster)}};
+  if (inputs.pods_label_themselves) {
+    object["spec"].get_object()["publishNotReadyAddresses"] = true;
+  }
   return object;
 }
 

@@ -20,8 +20,8 @@ namespace {
 /// After an election the servers label their pods themselves, in well under a second.
 constexpr std::chrono::seconds kTimeToLabel{2};
 
-/// The leader first, so that the Service never has fewer pods than before. A silent server that
-/// gets no clients keeps its label until it starts again.
+/// The leader first, so that the Service never has fewer pods than before. A silent server of an
+/// earlier release that gets no clients keeps its label until it starts again.
 std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& leader) {
   std::vector<PodView> wrong;
   if (!leader.labelled_active) {
@@ -32,8 +32,10 @@ std::vector<PodView> mislabelled_pods(const Observation& seen, const PodView& le
     for (const auto& [ordinal, pod] : set->pods) {
       const auto server = set->servers.find(ordinal);
       const bool answered = server != set->servers.end() && server->second.answered;
-      const bool matters = answered || pod.in_services || !pod.not_serving.empty();
-      if (pod.labelled_active && matters && !pod.deleting && pod.name != leader.name) {
+      const bool matters =
+          pod.labels_itself ||
+          (!pod.deleting && (answered || pod.in_services || !pod.not_serving.empty()));
+      if (pod.labelled_active && matters && pod.name != leader.name) {
         wrong.push_back(pod);
       }
     }

@@ -50,6 +50,7 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                members,
                labelled,
                forward_reads,
+               label_themselves,
                revision,
                traffic,
                live,
@@ -96,6 +97,7 @@ std::string fingerprint_of(const resources::Inputs& inputs) {
                                                       self_init,
                                                       labelled,
                                                       forward_reads,
+                                                      label_themselves,
                                                       live != nullptr,
                                                       serve_acme,
                                                       read_replicas,
@@ -191,6 +193,8 @@ void note_running_pods(const Observation& seen, resources::Inputs& inputs) {
         pods->begin(), pods->end(), [](const auto& entry) { return entry.second.serves_acme; });
     inputs.pods_forward_reads &=
         std::ranges::all_of(*pods, [](const auto& entry) { return entry.second.forwards_reads; });
+    inputs.pods_label_themselves &=
+        std::ranges::all_of(*pods, [](const auto& entry) { return entry.second.labels_itself; });
     inputs.holds_drains |= std::ranges::any_of(*pods, [](const auto& entry) {
       return entry.second.in_services && !entry.second.not_serving.empty();
     });

@@ -11,6 +11,7 @@ from dev.stage.cases.story import main
 from dev.stage.cases.workers_story import WorkersStory
 from dev.stage.clients import api, backing_up, elections, outage, plugin, spread
 from dev.stage.clients.cluster import VERSION, is_ready
+from dev.stage.clients.writer import Writer
 from dev.stage.control_plane import API_REFUSES, API_SILENT, DNS_SILENT, KUBELETS_CUT_OFF, during
 from dev.stage.more_nodes import nodes
 from dev.stage.waiting import until
@@ -180,7 +181,10 @@ class KubernetesAway(WorkersStory, StoreStory):
             self.say("the API server is back")
             self.wait_called_dead()
             self.say("the workers count as dead")
-            time.sleep(CALLED_DEAD_SECONDS)
+            with Writer(known, elections.ACTIVE, mounted=True, prefix="called-dead") as writer:
+                time.sleep(CALLED_DEAD_SECONDS)
+            self.assertEqual(writer.failed, [], "the leader keeps its clients")
+            self.assertTrue(writer.succeeded)
             now = api.at(api.get("Pod", self.namespace, job["name"]), "metadata", default={})
             self.assertEqual((now.get("uid"), now.get("deletionTimestamp")), (job["uid"], None), backing_up.status(self.vault))
             self.assertFalse(backing_up.status(self.vault).get("consecutiveFailures"), backing_up.status(self.vault))

@@ -126,6 +126,22 @@ TEST_F(PodThatEndsTest, ServesOnWhileClientsMayCome) {
   }
 }
 
+TEST_F(PodThatEndsTest, KeepsTheAddressOfADeletedLeader) {
+  const auto server =
+      pod_with(R"("deletionTimestamp":"2027-01-15T08:00:00Z","labels":{"openbao-active":"true"})");
+  Forked pod = supervised(std::chrono::hours{1});
+  ASSERT_TRUE(says("up"));
+  pod.kill(SIGTERM);
+  ASSERT_TRUE(comes_true([&] { return !server->requests().empty(); }));
+  pod.kill(SIGTERM);
+  const std::string children =
+      "/proc/" + std::to_string(pod.pid()) + "/task/" + std::to_string(pod.pid()) + "/children";
+  ASSERT_TRUE(comes_true([&] { return std::ifstream(children).peek() == EOF; }));
+  EXPECT_EQ(waitpid(pod.pid(), nullptr, WNOHANG), 0) << "the server has ended, and the pod stays";
+  pod.kill(SIGTERM);
+  EXPECT_EQ(pod.wait(), 3);
+}
+
 TEST_F(PodThatEndsTest, EndsByItselfAfterThat) {
   const auto server = pod_with(R"("deletionTimestamp":"2027-01-15T08:00:00Z")");
   Forked pod = supervised(std::chrono::milliseconds{1});
