@@ -217,6 +217,19 @@ bool may_open(Pass& pass, const std::map<int, PodView>& pods, int ordinal, WallT
   return true;
 }
 
+/// A pod that is being deleted is not asked otherwise. On a dead node it stays, and its last answer
+/// would make a second leader.
+async::Task<void> ask_deleted_leaders(Pass& pass) {
+  const auto leaders = active_pods(pass.observe());
+  const auto deleted = std::ranges::find_if(leaders, &PodView::deleting);
+  if (leaders.size() > 1 && deleted != leaders.end()) {
+    const PodView pod = **deleted;
+    auto& health = pass.memory.health;
+    const bool is_green = pass.observe().pod_name(pod.ordinal) != pod.name;
+    co_await ask_again(pass, pod, is_green ? health.green_servers : health.servers, false);
+  }
+}
+
 }  // namespace
 
 async::Task<void> ask_again(Pass& pass, PodView pod, ServerMemories& kept, bool about_setup) {
@@ -285,6 +298,9 @@ async::Task<Next> step_servers(Pass& pass) {
         co_await ask_again(pass, pod, pass.memory.health.green_servers, false);
       }
     }
+  }
+  if (ask_all) {
+    co_await ask_deleted_leaders(pass);
   }
   pass.memory.health.asked_servers = true;
   pass.facts.servers_known = true;
