@@ -228,6 +228,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
   view.labelled_active = kube::label_of(object, "openbao-active") == "true";
   view.labelled_initialized = kube::label_of(object, api::kInitializedLabel) == "true";
   view.forwards_reads = kube::label_of(object, api::kForwardsReadsLabel) == "true";
+  view.labels_itself = !kube::annotation_of(object, api::kLabelsItselfAnnotation).empty();
   view.serves_acme = !kube::annotation_of(object, api::kAcmeAnnotation).empty();
   view.admitted = !kube::annotation_of(object, api::kAdmittedAnnotation).empty();
   view.config_hash = kube::annotation_of(object, api::kConfigHashAnnotation);
@@ -250,13 +251,6 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     if (container != nullptr && kube::text_at(*container, {"name"}) == api::kServerContainer) {
       view.image = kube::text_at(*container, {"image"});
       view.memory_limit = kube::text_at(*container, {"resources", "limits", "memory"});
-      // The program that keeps /etc/hosts writes the labels, too.
-      view.labels_itself =
-          std::ranges::any_of(kube::array_at(*container, {"volumeMounts"}), [](const auto& mount) {
-            return mount.is_object() &&
-                   kube::text_at(mount.get_object(), {"mountPath"}) == "/etc/hosts" &&
-                   kube::text_at(mount.get_object(), {"name"}) == "config-rendered";
-          });
     }
   }
   const kube::Object* server = container_status(object);

@@ -15,6 +15,8 @@ namespace baokeeper::api {
 inline constexpr std::string_view kClusterFinalizer = "openbao.org/openbaocluster-finalizer";
 inline constexpr std::string_view kConfigHashAnnotation = "openbao.org/config-hash";
 inline constexpr std::string_view kRestartAtAnnotation = "openbao.org/restart-at";
+/// On pods whose program writes the label openbao-active, instead of OpenBao.
+inline constexpr std::string_view kLabelsItselfAnnotation = "openbao.org/labels-itself";
 /// On pods: for how many seconds their server reads one request, its body included. A pod without
 /// it has a server of before, which stops after kOldestRequestRead.
 inline constexpr std::string_view kRequestReadAnnotation = "openbao.org/request-read-seconds";

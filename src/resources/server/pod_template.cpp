@@ -40,6 +40,7 @@ Object pod_metadata(const Inputs& inputs, const std::string& config_hash) {
   }
   Object annotations = object_at(wanted, schema::kPodMetadata.annotations);
   annotations[api::kConfigHashAnnotation] = config_hash;
+  annotations[api::kLabelsItselfAnnotation] = "true";
   annotations[api::kRequestReadAnnotation] = std::to_string(api::kRequestRead.count());
   if (const auto mode = api::plugin_mode(cluster, inputs.release.version); !mode.empty()) {
     annotations[api::kPluginsAnnotation] = mode;

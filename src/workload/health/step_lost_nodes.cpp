@@ -14,6 +14,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <ranges>
 
 namespace baokeeper::workload {
 namespace {
@@ -22,6 +23,7 @@ namespace {
 constexpr std::chrono::seconds kTimeToBeHeard{5};
 /// A reboot takes less.
 constexpr std::chrono::minutes kTimeToComeBack{5};
+constexpr std::chrono::seconds kTimeForKubelet{90};
 /// An ordinary restart takes less, and so costs no request.
 constexpr std::chrono::seconds kBetweenNodeReads{20};
 /// For a pod to get its volume and its image.
@@ -165,6 +167,20 @@ void report_blocked_checks(Pass& pass, const Observation& seen) {
   }
 }
 
+/// Whether the Services still reach a leader whose pod is not Ready. With ACME, <c>-public may have
+/// no other pod.
+bool keeps_clients(const PodView& pod) { return pod.labels_itself && !pod.serves_acme; }
+
+/// A leader that keeps its clients waits for its kubelet, which is often only late after an outage.
+bool is_time_to_hand_over(Pass& pass, const Observation& seen, WallTime lost_since) {
+  const auto left = lost_since + kTimeForKubelet - seen.now;
+  if (left.count() <= 0 || !std::ranges::all_of(seen.pods | std::views::values, keeps_clients)) {
+    return true;
+  }
+  pass.requeue_after(left);
+  return false;
+}
+
 }  // namespace
 
 async::Task<Next> step_lost_nodes(Pass& pass) {
@@ -176,8 +192,9 @@ async::Task<Next> step_lost_nodes(Pass& pass) {
   report_unstarted(pass, seen);
   report_blocked_checks(pass, seen);
   auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);
-  // If only its kubelet is away, Raft keeps it as leader while Kubernetes sends it no client.
+  // If only its kubelet is away, Raft keeps it as leader.
   if (leader && leader->lost_since && !pass.held &&
+      is_time_to_hand_over(pass, seen, *leader->lost_since) &&
       !api::is_blocked(api::Action::Repair, pass.cluster)) {
     const HandOver outcome = co_await step_down(pass, *leader, kNodeNotResponding);
     if (outcome == HandOver::Asked) {
@@ -185,7 +202,7 @@ async::Task<Next> step_lost_nodes(Pass& pass) {
                  "LeadershipHandedOver",
                  "HandOver",
                  fmt::format("{} led and hands over to another server, because Kubernetes does not "
-                             "hear node {} and sends the pod no clients.",
+                             "hear node {}.",
                              leader->name,
                              leader->node));
     }

@@ -87,12 +87,12 @@ class DeadNode(WorkersStory):
         self.check_whole(self.vault)
 
     def test_only_the_kubelet_of_the_leader_hangs(self):
-        """Raft keeps that leader, and Kubernetes takes it out of the Services."""
+        """Raft keeps that leader, and Kubernetes calls its pod not Ready."""
         workers.spare_operator(self.worker)
         before = self.vault.leader()
         with Writer(self.vault) as writer:
             with self.worker.kubelet_hangs():
-                until("another server to lead", lambda: self.vault.leader() not in (None, before), every=1)
+                until("another server to lead", lambda: self.vault.leader() not in (None, before), 240, every=1)
                 self.wait_writes(writer)
                 self.status_names_the_node()
             self.check_whole(self.vault)

@@ -183,6 +183,8 @@ class KubernetesAway(WorkersStory, StoreStory):
             self.say("the workers count as dead")
             with Writer(known, elections.ACTIVE, mounted=True, prefix="called-dead") as writer:
                 time.sleep(CALLED_DEAD_SECONDS)
+            self.assertEqual(spread.endpoints(self.namespace, "vault-public"), set())
+            self.assertEqual(spread.endpoints(self.namespace, "vault-active"), {known.leader()})
             self.assertEqual(writer.failed, [], "the leader keeps its clients")
             self.assertTrue(writer.succeeded)
             now = api.at(api.get("Pod", self.namespace, job["name"]), "metadata", default={})
