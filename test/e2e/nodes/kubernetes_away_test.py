@@ -166,6 +166,17 @@ class KubernetesAway(WorkersStory, StoreStory):
         until("Kubernetes to call the workers dead", lambda: not any(is_ready(api.get("Node", None, one.name)) for one in nodes()), every=1)
         installation.wait_at_work()
 
+    def test_the_leader_keeps_its_clients_while_all_nodes_count_as_dead(self):
+        """The API server stays, because after its outage Kubernetes may not get to changing any Service."""
+        known = self.create()
+        with Writer(known, elections.ACTIVE, mounted=True) as writer, during(KUBELETS_CUT_OFF):
+            until("Service -public to be empty", lambda: not spread.endpoints(self.namespace, "vault-public"), every=1)
+            emptied = time.monotonic()
+            until("later writes", lambda: writer.writes_since(emptied + elections.QUIET_SECONDS), 10)
+            self.assertEqual(spread.endpoints(self.namespace, "vault-active"), {known.leader()})
+        self.assertEqual(writer.failed, [])
+        known.wait_back()
+
     def test_kubelets_return_later_than_the_api_server(self):
         known = self.create(**backing_up.spec(self.namespace, self.store))
         until("the test of the store", lambda: "finishedAt" in backing_up.status(self.vault).get("storeCheck", {}), every=1)
@@ -181,12 +192,7 @@ class KubernetesAway(WorkersStory, StoreStory):
             self.say("the API server is back")
             self.wait_called_dead()
             self.say("the workers count as dead")
-            with Writer(known, elections.ACTIVE, mounted=True, prefix="called-dead") as writer:
-                time.sleep(CALLED_DEAD_SECONDS)
-            self.assertEqual(spread.endpoints(self.namespace, "vault-public"), set())
-            self.assertEqual(spread.endpoints(self.namespace, "vault-active"), {known.leader()})
-            self.assertEqual(writer.failed, [], "the leader keeps its clients")
-            self.assertTrue(writer.succeeded)
+            time.sleep(CALLED_DEAD_SECONDS)
             now = api.at(api.get("Pod", self.namespace, job["name"]), "metadata", default={})
             self.assertEqual((now.get("uid"), now.get("deletionTimestamp")), (job["uid"], None), backing_up.status(self.vault))
             self.assertFalse(backing_up.status(self.vault).get("consecutiveFailures"), backing_up.status(self.vault))
