@@ -108,7 +108,7 @@ std::optional<std::string> reported_since(std::string_view report, std::string_v
 }
 
 int restarts_in(std::string_view text) {
-  int count = text.starts_with("once") ? 1 : 0;
+  int count = 0;
   std::from_chars(text.data(), text.data() + text.size(), count);
   return count;
 }

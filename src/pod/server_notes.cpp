@@ -208,8 +208,8 @@ void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); 
 
 void ServerNotes::note_restart(int exit_code) const {
   const int before = restarts_in(read(kRestartNote).value_or(Note{}).text);
-  const std::string times = before == 0 ? "once" : std::to_string(before + 1) + " times";
-  write(kRestartNote, times + ", last after exit code " + std::to_string(exit_code));
+  write(kRestartNote,
+        std::to_string(before + 1) + " in all, last after exit code " + std::to_string(exit_code));
 }
 
 void ServerNotes::note_api_server_away() const { write(kApiServerAwayNote, ""); }

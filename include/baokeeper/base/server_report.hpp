@@ -25,7 +25,7 @@ inline constexpr std::string_view kNotServingAnnotation = "openbao.org/not-servi
 /// It led and was killed for that. This report also counts after the end of its container.
 inline constexpr std::string_view kLeaderKilledAnnotation = "openbao.org/leader-killed";
 /// The server has restarted inside its container at that time, which the pod's status cannot tell.
-/// The text is like "3 times, last after exit code 137", and counts for the whole pod.
+/// The text is like "3 in all, last after exit code 137", and counts for the whole pod.
 inline constexpr std::string_view kServerRestartedAnnotation = "openbao.org/server-restarted";
 /// The server cannot use its seal any more. The text is its error.
 inline constexpr std::string_view kSealErrorAnnotation = "openbao.org/seal-error";

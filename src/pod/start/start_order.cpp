@@ -41,7 +41,7 @@ std::chrono::seconds time_for_voters(VolumePast past, bool one_runs) {
   return std::chrono::seconds{past != VolumePast::Restored ? 10 : one_runs ? 30 : 120};
 }
 
-/// While it lives the pod passes its liveness probe, and ends at a TERM.
+/// While it lives the pod passes its liveness probe.
 class Waiting {
  public:
   explicit Waiting(const SupervisorOptions& options)
@@ -78,7 +78,6 @@ class Waiting {
  private:
   std::string account_;
   ServerNotes notes_;
-  EndAtTerm ends_;
   sighandler_t on_child_;
   Check report_;
   bool is_reported_ = false;

@@ -1,7 +1,7 @@
-// Service <c>-active selects the pod with the label openbao-active=true. OpenBao writes that label
-// only when its own state changes, so it stays wrong after somebody else has edited it, and is late
-// where the server's API token has expired. While exactly one server says that it leads, the
-// operator puts the labels right.
+// Service <c>-active selects the pod with the label openbao-active=true. A pod writes that label
+// only when its server's state changes, so it stays wrong after somebody else has edited it, and
+// where the pod is dead or cannot reach the API server. While exactly one server says that it
+// leads, the operator puts the labels right.
 #include "../steps.hpp"
 #include "active_server.hpp"
 

@@ -249,8 +249,9 @@ bool Nodes::is_missed_by_leader(const std::string& node, const kube::Object& pod
   }
   const RaftGroup& group = *server->data().group;
   const Server* leader = group.leader();
-  return leader != nullptr && leader->island.empty() && group.has_quorum() &&
-         leader->spec.cluster == server->spec.cluster && group.find(server->node_id()) != nullptr &&
+  return leader != nullptr && leader->island.empty() && !leader->lacks_kubernetes &&
+         group.has_quorum() && leader->spec.cluster == server->spec.cluster &&
+         group.find(server->node_id()) != nullptr &&
          is_due(node,
                 std::max(*workers_.at(node).silent_since, group.leading_since()) + kLeaderNotices);
 }
