@@ -44,7 +44,7 @@ struct Departure {
   bool is_deleted = false;
   bool is_active = false;  // it is still the pod of Service <c>-active
 };
-/// Of a pod whose container is told to end. Neither holds where nobody answers in time.
+/// Of a pod whose server is about to end, or has. Neither holds where nobody answers in time.
 Departure read_departure(const std::string& account, const Countdown& time);
 
 /// When the operator answered the report of a stale cache by asking for a restart.

@@ -28,6 +28,10 @@ bool can_services_change(const SupervisorOptions& options) {
          api_server_answers(options.account, Countdown(kTimeForApiServer));
 }
 
+bool has_active_label(const SupervisorOptions& options) {
+  return read_departure(options.account, Countdown(kTimeForApiServer)).is_active;
+}
+
 /// Plugins outlive their server, and are then ours. Nobody waits for them, because their disk may
 /// hang.
 void kill_children() {
@@ -55,13 +59,20 @@ void OwnRestart::server_starts() { server_began_ = uptime(); }
 bool OwnRestart::follows(int exit_code) {
   short_runs_ = uptime() - server_began_ < kShortRun ? short_runs_ + 1 : 0;
   const Crash crash{exit_code, is_first_container_, uptime() - container_began_, short_runs_};
-  if (!is_worth_own_restart(crash) || !knows_own_pod() || can_services_change(options_)) {
+  if (!is_worth_own_restart(crash) || !knows_own_pod()) {
     return false;
   }
+  const bool is_outage = !can_services_change(options_);
+  // A pod at rest makes no requests, so it may have missed an outage that has just ended.
+  if (!is_outage && (has_restarted_ || !has_active_label(options_))) {
+    return false;
+  }
+  has_restarted_ = true;
   say(fmt::format(
-      "the server has ended with exit code {}. It restarts in this container, because "
-      "the API server is away or has only just returned, and the kubelet would delay the restart",
-      exit_code));
+      "the server has ended with exit code {}. It restarts in this container, because {}, and the "
+      "kubelet would delay the restart",
+      exit_code,
+      is_outage ? "the API server is away or has only just returned" : "it was the leader"));
   kill_children();
   ServerNotes(options_.notes_directory).note_restart(exit_code);
   return true;

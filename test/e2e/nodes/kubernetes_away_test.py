@@ -101,6 +101,22 @@ class KubernetesAway(WorkersStory, StoreStory):
 
         until("status to count the crashes", lambda: "restarted 5 times, 4 inside its container" in status(), 60, 1, status)
 
+    def test_a_leader_crashes_again_just_after_a_quiet_outage(self):
+        """Its pod has made no request meanwhile, and the Services cannot change yet."""
+        known, crashed = self.create(), set()
+        while until("a leader", known.leader, 60) not in crashed:
+            crashed.add(elections.elect(known, elections.crashes).former)
+            known.wait_back()
+        self.wait_labels(known)
+        known = elections.Known(self.vault)
+        with during(API_REFUSES):
+            time.sleep(OUTAGE_SECONDS)
+        seen = self.elect(known, "after_a_quiet_outage", elections.crashes_again)
+        self.assertLess(seen.active, RESTART_SECONDS)
+        self.assertEqual(seen.lost(), [])
+        known.wait_back()
+        self.assertEqual(api.at(api.get("Pod", self.namespace, seen.former), "status", "containerStatuses", 0, "restartCount"), 1)
+
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""
         known = self.create()

@@ -23,6 +23,9 @@ TEST(OwnRestart, IsLeftToTheKubeletWhereThatIsPromptOrTheServerCannotStart) {
 
 constexpr const char* kWithoutStorage = "HTTP/1.1 500 Internal Server Error\r\n\r\n";
 constexpr const char* kOwnPod = "HTTP/1.1 200 OK\r\n\r\n{}";
+constexpr const char* kActivePod =
+    "HTTP/1.1 200 OK\r\n\r\n"
+    R"({"metadata":{"labels":{"openbao-active":"true"}}})";
 constexpr const char* kCrashesWhenTold =
     "trap 'exit 2' USR1; trap 'exit 3' TERM; sleep 30 & echo $! > plugin; echo up; wait";
 
@@ -84,6 +87,13 @@ TEST_F(OwnRestartTest, FollowsACrashJustAfterAnOutage) {
   ASSERT_TRUE(has_started(1));
   pod.kill(SIGUSR1);
   EXPECT_TRUE(has_started(2));
+}
+
+TEST_F(OwnRestartTest, FollowsOneCrashOfALeaderThatKnowsOfNoOutage) {
+  notes().note_started();
+  const auto there = api(kActivePod);
+  EXPECT_EQ(container("echo up; exit 2").wait(), 2);
+  EXPECT_EQ(starts(), 2) << "a crash loop has to show in the pod's status";
 }
 
 TEST_F(OwnRestartTest, GivesUpAServerThatKeepsCrashing) {
