@@ -32,6 +32,7 @@ constexpr std::string_view kAnyKilledNote = "any-killed";
 constexpr std::string_view kWaitingNote = "waiting";
 constexpr std::string_view kStartedNote = "started";
 constexpr std::string_view kRestartNote = "restart";
+constexpr std::string_view kLeaderCrashedNote = "leader-crashed";
 constexpr std::string_view kApiServerAwayNote = "api-server-away";
 constexpr std::string_view kReportedNote = "reported";
 
@@ -216,6 +217,12 @@ void ServerNotes::note_api_server_away() const { write(kApiServerAwayNote, ""); 
 
 std::optional<std::chrono::milliseconds> ServerNotes::since_api_server_away() const {
   return age_of(kApiServerAwayNote);
+}
+
+void ServerNotes::note_leader_crashed() const { write(kLeaderCrashedNote, ""); }
+
+std::optional<std::chrono::milliseconds> ServerNotes::since_leader_crashed() const {
+  return age_of(kLeaderCrashedNote);
 }
 
 bool ServerNotes::has_just_restarted() const {

@@ -16,20 +16,22 @@ namespace {
 constexpr std::chrono::minutes kKubeletRemembers{10};
 constexpr std::chrono::seconds kShortRun{3};
 constexpr int kMostShortRuns = 5;
+/// In one container. More are a crash loop, which has to show in the pod's status.
+constexpr int kMostRestartsWithoutOutage = 3;
 /// OpenBao's exit code when it refuses its configuration or its seal.
 constexpr int kGaveUp = 1;
-constexpr std::chrono::seconds kTimeForApiServer{1};
+constexpr std::chrono::milliseconds kTimeForApiServer{1000};
+constexpr std::chrono::milliseconds kTimeBeforeExit{250};
 /// Controllers and kube-proxy need up to a minute longer than the API server to return.
 constexpr std::chrono::minutes kTimeForServices{2};
 
-bool can_services_change(const SupervisorOptions& options) {
-  const auto away = ServerNotes(options.notes_directory).since_api_server_away();
-  return (!away || *away >= kTimeForServices) &&
-         api_server_answers(options.account, Countdown(kTimeForApiServer));
+bool is_recent(std::optional<std::chrono::milliseconds> age) {
+  return age && *age < kTimeForServices;
 }
 
-bool has_active_label(const SupervisorOptions& options) {
-  return read_departure(options.account, Countdown(kTimeForApiServer)).is_active;
+bool can_services_change(const SupervisorOptions& options) {
+  return !is_recent(ServerNotes(options.notes_directory).since_api_server_away()) &&
+         api_server_answers(options.account, Countdown(kTimeForApiServer));
 }
 
 /// Plugins outlive their server, and are then ours. Nobody waits for them, because their disk may
@@ -59,22 +61,32 @@ void OwnRestart::server_starts() { server_began_ = uptime(); }
 bool OwnRestart::follows(int exit_code) {
   short_runs_ = uptime() - server_began_ < kShortRun ? short_runs_ + 1 : 0;
   const Crash crash{exit_code, is_first_container_, uptime() - container_began_, short_runs_};
-  if (!is_worth_own_restart(crash) || !knows_own_pod()) {
+  if (!knows_own_pod()) {
     return false;
   }
-  const bool is_outage = !can_services_change(options_);
+  const ServerNotes notes(options_.notes_directory);
+  const bool is_worth = is_worth_own_restart(crash);
+  const bool is_outage = is_worth && !can_services_change(options_);
+  // A crash that ends this container is noted for the next one, which must not wait long for that.
+  const Countdown time(is_worth ? kTimeForApiServer : kTimeBeforeExit);
+  if (!is_outage && read_departure(options_.account, time).is_active) {
+    notes.note_leader_crashed();
+  }
   // A pod at rest makes no requests, so it may have missed an outage that has just ended.
-  if (!is_outage && (has_restarted_ || !has_active_label(options_))) {
+  const bool may_be_outage = is_worth && is_recent(notes.since_leader_crashed()) &&
+                             restarts_without_outage_ < kMostRestartsWithoutOutage;
+  if (!is_outage && !may_be_outage) {
     return false;
   }
-  has_restarted_ = true;
+  restarts_without_outage_ += is_outage ? 0 : 1;
   say(fmt::format(
       "the server has ended with exit code {}. It restarts in this container, because {}, and the "
       "kubelet would delay the restart",
       exit_code,
-      is_outage ? "the API server is away or has only just returned" : "it was the leader"));
+      is_outage ? "the API server is away or has only just returned"
+                : "the leader's Service may still lead here"));
   kill_children();
-  ServerNotes(options_.notes_directory).note_restart(exit_code);
+  notes.note_restart(exit_code);
   return true;
 }
 

@@ -111,11 +111,11 @@ class KubernetesAway(WorkersStory, StoreStory):
         known = elections.Known(self.vault)
         with during(API_REFUSES):
             time.sleep(OUTAGE_SECONDS)
-        seen = self.elect(known, "after_a_quiet_outage", elections.crashes_again)
-        self.assertLess(seen.active, RESTART_SECONDS)
-        self.assertEqual(seen.lost(), [])
+        held = [self.elect(known, f"after_a_quiet_outage_{name}", elections.crashes_again) for name in ("first", "second")]
+        self.assertLess(max(seen.active for seen in held), RESTART_SECONDS)
+        self.assertEqual([write for seen in held for write in seen.lost()], [])
         known.wait_back()
-        self.assertEqual(api.at(api.get("Pod", self.namespace, seen.former), "status", "containerStatuses", 0, "restartCount"), 1)
+        self.assertEqual(api.at(api.get("Pod", self.namespace, held[0].former), "status", "containerStatuses", 0, "restartCount"), 1)
 
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""

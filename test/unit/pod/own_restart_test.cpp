@@ -89,11 +89,23 @@ TEST_F(OwnRestartTest, FollowsACrashJustAfterAnOutage) {
   EXPECT_TRUE(has_started(2));
 }
 
-TEST_F(OwnRestartTest, FollowsOneCrashOfALeaderThatKnowsOfNoOutage) {
+TEST_F(OwnRestartTest, FollowsThreeCrashesOfALeaderThatKnowsOfNoOutage) {
   notes().note_started();
   const auto there = api(kActivePod);
   EXPECT_EQ(container("echo up; exit 2").wait(), 2);
-  EXPECT_EQ(starts(), 2) << "a crash loop has to show in the pod's status";
+  EXPECT_EQ(starts(), 4) << "a crash loop has to show in the pod's status";
+}
+
+TEST_F(OwnRestartTest, FollowsACrashOfAFormerLeaderThatTheServiceMayNotHaveLeft) {
+  const auto leading = api(kActivePod);
+  EXPECT_EQ(container("echo up; exit 2").wait(), 2);
+  ASSERT_EQ(starts(), 1) << "the kubelet restarts it at once";
+
+  const auto following = api(kOwnPod);
+  Forked second = container();
+  ASSERT_TRUE(has_started(2));
+  second.kill(SIGUSR1);
+  EXPECT_TRUE(has_started(3));
 }
 
 TEST_F(OwnRestartTest, GivesUpAServerThatKeepsCrashing) {
