@@ -37,6 +37,32 @@ boost::json::object own_metadata(const std::string& account, const Countdown& ti
   return pod ? json_members::object_at(*pod, {"metadata"}) : boost::json::object();
 }
 
+bool is_own_pod(const boost::json::object& pod) {
+  return json_members::text_at(pod, {"metadata", "name"}) == variable("BAO_K8S_POD_NAME");
+}
+
+Result<std::vector<boost::json::object>> list_pods(const std::string& cluster,
+                                                   const std::string& label,
+                                                   const std::string& account,
+                                                   const Countdown& time) {
+  const std::string selector =
+      (label.empty() ? "" : label + "%3Dtrue,") + "openbao.org/cluster%3D" + cluster;
+  const auto request = request_for_pods("?labelSelector=" + selector, account);
+  const auto answer = request ? get_text(api_server(account), *request, time) : request.error();
+  RETURN_IF_ERROR(answer);
+  const boost::json::object list = body_of(*answer);
+  if (!list.contains("items")) {
+    return make_error(ErrorKind::ServerError, "the API server does not list the pods");
+  }
+  std::vector<boost::json::object> pods;
+  for (const auto& item : json_members::array_at(list, {"items"})) {
+    if (const auto* pod = item.if_object()) {
+      pods.push_back(*pod);
+    }
+  }
+  return pods;
+}
+
 }  // namespace
 
 bool knows_own_pod() {
@@ -60,24 +86,19 @@ Result<std::vector<boost::json::object>> list_other_pods(const std::string& clus
                                                          const std::string& label,
                                                          const std::string& account,
                                                          const Countdown& time) {
-  const std::string selector =
-      (label.empty() ? "" : label + "%3Dtrue,") + "openbao.org/cluster%3D" + cluster;
-  const auto request = request_for_pods("?labelSelector=" + selector, account);
-  const auto answer = request ? get_text(api_server(account), *request, time) : request.error();
-  RETURN_IF_ERROR(answer);
-  const boost::json::object list = body_of(*answer);
-  if (!list.contains("items")) {
-    return make_error(ErrorKind::ServerError, "the API server does not list the pods");
-  }
-  std::vector<boost::json::object> pods;
-  for (const auto& item : json_members::array_at(list, {"items"})) {
-    const auto* pod = item.if_object();
-    if (pod != nullptr &&
-        json_members::text_at(*pod, {"metadata", "name"}) != variable("BAO_K8S_POD_NAME")) {
-      pods.push_back(*pod);
-    }
-  }
+  auto pods = list_pods(cluster, label, account, time);
+  RETURN_IF_ERROR(pods);
+  std::erase_if(pods.value(), is_own_pod);
   return pods;
+}
+
+Result<bool> is_only_pod_with(const std::string& cluster,
+                              const std::string& label,
+                              const std::string& account,
+                              const Countdown& time) {
+  const auto pods = list_pods(cluster, label, account, time);
+  RETURN_IF_ERROR(pods);
+  return pods->size() == 1 && is_own_pod(pods->front());
 }
 
 Result<int> patch_pod(const std::string& name,

@@ -29,6 +29,12 @@ Result<std::vector<boost::json::object>> list_other_pods(const std::string& clus
                                                          const std::string& account,
                                                          const Countdown& time);
 
+/// Whether `label` is "true" on this pod, and on no other of that cluster.
+Result<bool> is_only_pod_with(const std::string& cluster,
+                              const std::string& label,
+                              const std::string& account,
+                              const Countdown& time);
+
 /// The HTTP status of a merge patch. `name` may end in "/status".
 Result<int> patch_pod(const std::string& name,
                       std::string patch,

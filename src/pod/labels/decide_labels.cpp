@@ -11,6 +11,7 @@ constexpr const char* kActive = "openbao-active";
 constexpr std::chrono::seconds kTimeToHandOver{1};
 /// The new leader's pod may be in the middle of a request that will never be answered.
 constexpr std::chrono::seconds kTimeToHandOverAfterOutage{4};
+constexpr std::chrono::seconds kLongestElection{8};
 constexpr std::size_t kLongestLabel = 63;
 
 std::string as_label_value(std::string_view text) {
@@ -26,23 +27,37 @@ std::string as_label_value(std::string_view text) {
 
 }  // namespace
 
+LabelPlan::LabelPlan(Time now) : awaits_successor_until_(now + kLongestElection) {}
+
 void LabelPlan::observe(Role role, std::string_view version, Time now) {
   if (role_ == Role::Leader && role != Role::Leader) {
     keep_until_ = now + kTimeToHandOver;
+    awaits_successor_until_ = now + kLongestElection;
   }
   role_ = role;
   was_open_ = was_open_ || role != Role::Closed;
   version_ = version.empty() ? version_ : as_label_value(version);
 }
 
-/// A former leader hands requests on to the next one, so Service <c>-active is better off with it
-/// than with nobody. So it is with one that has stopped, for the moment that a hand-over takes:
-/// kube-proxy refuses all connections for a second once a Service has been empty.
-bool LabelPlan::keeps_clients(Time now) const {
+bool LabelPlan::may_have_clients_without_leading() const {
   const auto active = on_pod_.find(kActive);
-  const bool may_have_clients = active == on_pod_.end() || active->second != "false";
-  return role_ != Role::Leader && may_have_clients &&
-         ((role_ == Role::Standby && has_failed_) || now < keep_until_);
+  return role_ != Role::Leader && (active == on_pod_.end() || active->second != "false");
+}
+
+/// A former leader hands requests on to the next one, so Service <c>-active is better off with it
+/// than with nobody. So it is with one that has stopped, for the moment that a hand-over takes.
+bool LabelPlan::hands_over(Time now) const {
+  return (role_ == Role::Standby && has_failed_) || now < keep_until_;
+}
+
+/// The Service must not be empty even for a moment. kube-proxy would refuse all connections for a
+/// second, and after an outage the EndpointSlice controller can stay at that moment for minutes.
+bool LabelPlan::keeps_clients(Time now) const {
+  return may_have_clients_without_leading() && (hands_over(now) || now < awaits_successor_until_);
+}
+
+bool LabelPlan::awaits_successor(Time now) const {
+  return keeps_clients(now) && !hands_over(now) && !has_failed_;
 }
 
 std::optional<Labels> LabelPlan::due(Time now) const {
@@ -65,6 +80,7 @@ void LabelPlan::written(const Labels& labels, Time now) {
   }
   if (has_failed_) {
     keep_until_ = now + kTimeToHandOverAfterOutage;
+    awaits_successor_until_ = now + kLongestElection;
   }
   has_failed_ = false;
 }

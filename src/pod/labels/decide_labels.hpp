@@ -20,6 +20,9 @@ class LabelPlan {
  public:
   using Time = std::chrono::milliseconds;
 
+  /// The pod may have the leader's label from a server that has crashed.
+  explicit LabelPlan(Time now);
+
   /// `version`: "" where the server did not say it.
   void observe(Role role, std::string_view version, Time now);
   /// What to write now; nothing where the pod has all that it should have.
@@ -28,12 +31,19 @@ class LabelPlan {
   /// The write may have been applied all the same.
   void failed();
 
+  /// Whether the leader's label only stays because Service <c>-active may have no other pod.
+  bool awaits_successor(Time now) const;
+  /// Another pod has the leader's label, or this one has not.
+  void stop_awaiting_successor() { awaits_successor_until_ = {}; }
+
   /// A label will be due without any news from the server.
   bool waits(Time now) const { return keeps_clients(now); }
   /// Whether these labels make the pod the one of Service <c>-active.
   static bool leads(const Labels& labels);
 
  private:
+  bool may_have_clients_without_leading() const;
+  bool hands_over(Time now) const;
   bool keeps_clients(Time now) const;
 
   Role role_ = Role::Closed;
@@ -42,6 +52,7 @@ class LabelPlan {
   Labels on_pod_;  // as far as that is known
   bool has_failed_ = false;
   Time keep_until_{};
+  Time awaits_successor_until_;
 };
 
 enum class RoleHint : std::uint8_t { None, MayChange, Elected };

@@ -32,6 +32,7 @@ constexpr Time kLongestWriteTime{4000};
 constexpr Time kPauseAfterSilence{500};
 constexpr Time kPauseAfterRefusal{5000};
 constexpr Time kBetweenOutageNotes{5000};
+constexpr Time kBetweenLists{200};
 /// Clients wait for these two.
 constexpr Time kTimeToList{500};
 constexpr Time kTimeForFormerLeader{150};
@@ -100,6 +101,7 @@ class LabelKeeper {
       if (uptime() >= elected_until_) {
         observe_server(config_.server, plan_);
       }
+      look_for_successor();
       if (const auto labels = plan_.due(uptime())) {
         write(*labels);
       } else if (sweeps_left_ > 0 && uptime() >= awake_until_) {
@@ -111,6 +113,18 @@ class LabelKeeper {
   }
 
  private:
+  void look_for_successor() {
+    if (!plan_.awaits_successor(uptime()) || uptime() < next_list_) {
+      return;
+    }
+    const auto is_only =
+        is_only_pod_with(config_.cluster, "openbao-active", account_, Countdown(kTimeToList));
+    if (is_only && !*is_only) {
+      plan_.stop_awaiting_successor();
+    }
+    next_list_ = uptime() + kBetweenLists;
+  }
+
   void write(const Labels& labels) {
     boost::json::object patch;
     json_members::make_at(patch, {"metadata"})["labels"] = boost::json::value_from(labels);
@@ -164,7 +178,8 @@ class LabelKeeper {
   ServerNotes notes_;
   Check noting_;
   int wakes_;
-  LabelPlan plan_;
+  LabelPlan plan_{uptime()};
+  Time next_list_{};
   Time awake_until_ = uptime() + kStaysAwake;
   Time elected_until_{};
   Time patience_ = kFirstWriteTime;

@@ -11,6 +11,7 @@ from dev.stage.cases.story import main
 from dev.stage.cases.workers_story import WorkersStory
 from dev.stage.clients import api, backing_up, elections, outage, plugin, spread
 from dev.stage.clients.cluster import VERSION, is_ready
+from dev.stage.clients.watching import Watch
 from dev.stage.clients.writer import Writer
 from dev.stage.control_plane import API_REFUSES, API_SILENT, DNS_SILENT, KUBELETS_CUT_OFF, during
 from dev.stage.more_nodes import nodes
@@ -116,6 +117,25 @@ class KubernetesAway(WorkersStory, StoreStory):
         self.assertEqual([write for seen in held for write in seen.lost()], [])
         known.wait_back()
         self.assertEqual(api.at(api.get("Pod", self.namespace, held[0].former), "status", "containerStatuses", 0, "restartCount"), 1)
+
+    def test_some_pod_has_the_label_at_every_moment(self):
+        """After an outage the EndpointSlice controller replays the pods' changes, and can stay at any of them for minutes."""
+        self.wait_labels(self.create())
+        for lose in (elections.crashes, elections.crashes_again, elections.steps_down):
+            known = elections.Known(self.vault)
+            labelled, history = {known.leader()}, []
+
+            def note(_change, pod, _at, labelled=labelled, history=history):
+                is_active = pod["metadata"]["labels"].get("openbao-active") == "true"
+                (labelled.add if is_active else labelled.discard)(pod["metadata"]["name"])
+                history.append(sorted(labelled))
+
+            with Watch("Pod", self.namespace, note) as watch:
+                self.elect(known, "with_kubernetes", lose)
+                self.wait_labels(known)
+            self.assertIsNone(watch.broken)
+            self.assertTrue(history and all(history), history)
+            known.wait_back()
 
     def test_a_new_pod_without_dns(self):
         """It hands requests on, and takes part in an election, as soon as it is Ready."""

@@ -12,6 +12,9 @@ class LabelsTest : public testing::Test {
  protected:
   /// Writes what is due, and gives label openbao-active of it: "kept" without, "" if none is due.
   std::string write(milliseconds now) {
+    if (plan.awaits_successor(now) && !is_only_active_pod) {
+      plan.stop_awaiting_successor();
+    }
     const auto labels = plan.due(now);
     if (!labels) {
       return {};
@@ -20,11 +23,13 @@ class LabelsTest : public testing::Test {
     return labels->contains("openbao-active") ? labels->at("openbao-active") : "kept";
   }
 
-  LabelPlan plan;
+  LabelPlan plan{seconds{0}};
+  bool is_only_active_pod = false;
 };
 
 TEST_F(LabelsTest, AreThoseOfOpenBao) {
   plan.observe(Role::Closed, "2.7.2+hsm", seconds{1});
+  plan.stop_awaiting_successor();
   EXPECT_EQ(plan.due(seconds{1}),
             (Labels{{"openbao-active", "false"},
                     {"openbao-initialized", "false"},
@@ -33,6 +38,7 @@ TEST_F(LabelsTest, AreThoseOfOpenBao) {
                     {"openbao-version", "2.7.2-hsm"}}));
   plan.observe(Role::Leader, "2.7.2", seconds{2});
   plan.observe(Role::Closed, "", seconds{3});
+  plan.stop_awaiting_successor();
   EXPECT_EQ(plan.due(seconds{4}),
             (Labels{{"openbao-active", "false"},
                     {"openbao-initialized", "true"},
@@ -63,6 +69,27 @@ TEST_F(LabelsTest, AFormerLeaderKeepsItsClientsForAMoment) {
   plan.observe(Role::Closed, "", seconds{21});
   EXPECT_EQ(write(seconds{21}), "kept") << "it hands over as it stops";
   EXPECT_EQ(write(seconds{22}), "false");
+}
+
+TEST_F(LabelsTest, ACrashedLeaderKeepsItsLabelUntilTheNextOneHasIt) {
+  is_only_active_pod = true;  // since before this container
+  plan.observe(Role::Closed, "", seconds{1});
+  EXPECT_EQ(write(seconds{1}), "kept");
+  plan.observe(Role::Standby, "2.7.2", seconds{2});
+  EXPECT_EQ(write(seconds{2}), "kept");
+  EXPECT_EQ(write(seconds{4}), "");
+  is_only_active_pod = false;
+  EXPECT_EQ(write(seconds{5}), "false");
+}
+
+TEST_F(LabelsTest, AFormerLeaderWithoutASuccessorGivesUpAfterEightSeconds) {
+  is_only_active_pod = true;
+  plan.observe(Role::Leader, "2.7.2", seconds{1});
+  write(seconds{1});
+  plan.observe(Role::Standby, "2.7.2", seconds{100});
+  EXPECT_EQ(write(seconds{107}), "");
+  EXPECT_EQ(write(seconds{108}), "false");
+  EXPECT_FALSE(plan.awaits_successor(seconds{108}));
 }
 
 TEST_F(LabelsTest, AfterAnOutageTheNewLeaderComesFirst) {

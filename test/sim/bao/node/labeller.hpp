@@ -11,7 +11,10 @@ namespace baokeeper::sim {
 
 class Labeller {
  public:
-  std::optional<pod::Labels> due(const Server& server, async::TimePoint now) {
+  explicit Labeller(async::TimePoint now = {}) : plan_(time_of(now)) {}
+
+  /// `is_dispensable`: the API server would say that Service <c>-active does not need this pod.
+  std::optional<pod::Labels> due(const Server& server, async::TimePoint now, bool is_dispensable) {
     const int status = Fleet::health_status(server);
     const pod::Role role = status == 200   ? pod::Role::Leader
                            : status == 429 ? pod::Role::Standby
@@ -19,6 +22,9 @@ class Labeller {
     is_openbao_ = server.config.service_registration;
     if (!server.hung) {
       plan_.observe(role, status != 0 || is_openbao_ ? server.spec.version : "", time_of(now));
+    }
+    if (is_dispensable && plan_.awaits_successor(time_of(now))) {
+      plan_.stop_awaiting_successor();
     }
     auto labels = plan_.due(decided_at(now));
     if (labels && is_openbao_) {

@@ -520,7 +520,7 @@ void PodWorker::record_exit(const Server& server) {
   container.waiting_message.clear();
   ++container.restart_count;
   out_of_memory_ = false;
-  labeller_ = {};
+  labeller_ = Labeller(kubelet_.clock_.now());
   reported_ = reported_.empty() ? "" : "of an earlier container";
 }
 
@@ -675,8 +675,10 @@ async::Task<void> PodWorker::publish() {
 
 // A server that was killed leaves the last ones behind.
 async::Task<async::TimePoint> PodWorker::publish_labels(const Server& server) {
-  const auto labels = labeller_.due(server, kubelet_.clock_.now());
-  if (labels && !gone_ && (is_silent() || server.lacks_kubernetes)) {
+  const bool is_cut_off = is_silent() || server.lacks_kubernetes;
+  const auto labels =
+      labeller_.due(server, kubelet_.clock_.now(), !is_cut_off && !is_only_active_pod(server));
+  if (labels && !gone_ && is_cut_off) {
     labeller_.failed();
   } else if (labels && !gone_) {
     const bool is_written = co_await write_labels(ref(), *labels);
@@ -688,13 +690,27 @@ async::Task<async::TimePoint> PodWorker::publish_labels(const Server& server) {
   co_return labeller_.next_look(kubelet_.clock_.now());
 }
 
+bool PodWorker::has_active_label() const {
+  return kube::label_of(unheard_ ? *unheard_ : pod_, "openbao-active") == "true";
+}
+
+bool PodWorker::is_only_active_pod(const Server& server) const {
+  const auto is_other_active = [this](const Server* other) {
+    const auto worker = kubelet_.workers_.find(other->spec.key);
+    return worker != kubelet_.workers_.end() && &*worker->second != this &&
+           worker->second->has_active_label();
+  };
+  return has_active_label() &&
+         std::ranges::none_of(kubelet_.fleet_.servers(server.spec.cluster), is_other_active);
+}
+
 async::Task<void> PodWorker::unlabel_dead_leaders(const Server& leader) {
   std::vector<kube::Ref> dead;
   for (const Server* other : kubelet_.fleet_.servers(leader.spec.cluster)) {
     const auto worker = kubelet_.workers_.find(other->spec.key);
     if (worker != kubelet_.workers_.end() && !(other->serving() && other->reaches(leader))) {
       const PodWorker& its = *worker->second;
-      if (kube::label_of(its.unheard_.value_or(its.pod_), "openbao-active") == "true") {
+      if (its.has_active_label()) {
         dead.push_back(its.ref());
       }
     }

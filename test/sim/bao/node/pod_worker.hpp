@@ -67,6 +67,8 @@ class PodWorker {
   async::Task<void> publish();
   /// Gives when to call it again.
   async::Task<async::TimePoint> publish_labels(const Server& server);
+  bool has_active_label() const;
+  bool is_only_active_pod(const Server& server) const;
   async::Task<void> unlabel_dead_leaders(const Server& leader);
   async::Task<bool> write_labels(kube::Ref pod, pod::Labels labels);
   async::Task<void> publish_report(const Server& server);
