@@ -39,7 +39,8 @@ TEST(PodView, ARestartInsideTheContainerIsAnotherStartOfTheSameImage) {
     return view_pod(pod, "c").value_or(PodView{});
   };
   const PodView before = view_after("");
-  EXPECT_EQ(view_after("2027-01-15T07:59:00Z 1 in all, last after exit code 2").start(), before.start())
+  EXPECT_EQ(view_after("2027-01-15T07:59:00Z 1 in all, last after exit code 2").start(),
+            before.start())
       << "that was in an earlier container";
   const PodView after = view_after("2027-01-15T08:02:00Z 1 in all, last after exit code 137");
   EXPECT_FALSE(after.has_start(before.start()));
