@@ -107,10 +107,20 @@ std::optional<std::string> reported_since(std::string_view report, std::string_v
   return std::string(report.substr(blank + 1));
 }
 
+std::string restarts_text(int count, int exit_code) {
+  return std::to_string(count) + " in all, last after exit code " + std::to_string(exit_code);
+}
+
 int restarts_in(std::string_view text) {
   int count = 0;
   std::from_chars(text.data(), text.data() + text.size(), count);
   return count;
+}
+
+int exit_code_in(std::string_view text) {
+  int code = 0;
+  std::from_chars(text.data() + (text.rfind(' ') + 1), text.data() + text.size(), code);
+  return code;
 }
 
 std::optional<std::chrono::system_clock::time_point> time_of_answer(std::string_view request,

@@ -32,7 +32,7 @@ constexpr std::string_view kAnyKilledNote = "any-killed";
 constexpr std::string_view kWaitingNote = "waiting";
 constexpr std::string_view kStartedNote = "started";
 constexpr std::string_view kRestartNote = "restart";
-constexpr std::string_view kLeaderCrashedNote = "leader-crashed";
+constexpr std::string_view kLeadingNote = "leading";  // without a text once that is over
 constexpr std::string_view kApiServerAwayNote = "api-server-away";
 constexpr std::string_view kReportedNote = "reported";
 
@@ -111,6 +111,9 @@ void ServerNotes::begin() const {
                           kSealErrorNote,
                           kSealWarningNote}) {
     remove(name);
+  }
+  if (!read(kLeadingNote).value_or(Note{}).text.empty()) {
+    note_leading(false);
   }
   // The operator ignores a report from before this start, so the same text has to be sent again.
   if (const auto reported = read(kReportedNote); reported && !reported->text.empty()) {
@@ -209,8 +212,7 @@ void ServerNotes::note_other_leader_killed() const { write(kAnyKilledNote, ""); 
 
 void ServerNotes::note_restart(int exit_code) const {
   const int before = restarts_in(read(kRestartNote).value_or(Note{}).text);
-  write(kRestartNote,
-        std::to_string(before + 1) + " in all, last after exit code " + std::to_string(exit_code));
+  write(kRestartNote, restarts_text(before + 1, exit_code));
 }
 
 void ServerNotes::note_api_server_away() const { write(kApiServerAwayNote, ""); }
@@ -219,10 +221,11 @@ std::optional<std::chrono::milliseconds> ServerNotes::since_api_server_away() co
   return age_of(kApiServerAwayNote);
 }
 
-void ServerNotes::note_leader_crashed() const { write(kLeaderCrashedNote, ""); }
+void ServerNotes::note_leading(bool leads) const { write(kLeadingNote, leads ? "yes" : ""); }
 
-std::optional<std::chrono::milliseconds> ServerNotes::since_leader_crashed() const {
-  return age_of(kLeaderCrashedNote);
+std::optional<std::chrono::milliseconds> ServerNotes::since_leading() const {
+  const bool leads = !read(kLeadingNote).value_or(Note{}).text.empty();
+  return leads ? std::chrono::milliseconds{} : age_of(kLeadingNote);
 }
 
 bool ServerNotes::has_just_restarted() const {

@@ -56,9 +56,10 @@ class ServerNotes {
   /// A request to it has failed. That outlasts the container.
   void note_api_server_away() const;
   std::optional<std::chrono::milliseconds> since_api_server_away() const;
-  /// The server has ended unasked while its pod had the leader's label.
-  void note_leader_crashed() const;
-  std::optional<std::chrono::milliseconds> since_leader_crashed() const;
+  /// The server has begun or ceased to lead. That outlasts the container.
+  void note_leading(bool leads) const;
+  /// Zero of a server that leads, or has ended as the leader.
+  std::optional<std::chrono::milliseconds> since_leading() const;
   /// Whether the server has a stale cache, and the operator has just now allowed its restart.
   bool is_asked_to_restart(const std::string& account, const Countdown& time) const;
 

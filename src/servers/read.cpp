@@ -125,6 +125,23 @@ void read_end(const kube::Object& pod, const kube::Object* server, PodView& view
   }
 }
 
+/// Crashes that the pod's status does not show. REQUIRES: the view has the container's start and
+/// end.
+void read_restarts_inside(const kube::Object& pod, PodView& view) {
+  const std::string_view report = kube::annotation_of(pod, kServerRestartedAnnotation);
+  view.restarts_inside = restarts_in(report.substr(report.find(' ') + 1));
+  if (!reported_since(report, view.started_at)) {
+    return;
+  }
+  view.container_started_at = view.started_at;
+  view.started_at = report.substr(0, report.find(' '));
+  view.last_exit = exit_code_in(report);
+  view.last_words.clear();
+  if (std::exchange(view.ended_by_node, false)) {
+    view.end_reason = {};
+  }
+}
+
 /// Without a revision a claim is of the StatefulSet that has none in its name.
 bool is_of_revision(const kube::Object& claim,
                     const api::Cluster& cluster,
@@ -263,11 +280,7 @@ std::optional<PodView> view_pod(const kube::Object& object, std::string_view sta
     const auto waits = kube::text_at(*server, {"state", "waiting", "reason"});
     view.lacks_image = waits == "ErrImagePull" || waits == "ImagePullBackOff";
   }
-  const std::string_view restarted = kube::annotation_of(object, kServerRestartedAnnotation);
-  if (reported_since(restarted, view.started_at)) {
-    view.container_started_at = view.started_at;
-    view.started_at = restarted.substr(0, restarted.find(' '));
-  }
+  read_restarts_inside(object, view);
   const auto reported = [&](std::string_view annotation) {
     return reported_since(kube::annotation_of(object, annotation), view.started_at);
   };

@@ -53,8 +53,10 @@ std::string server_report(std::chrono::system_clock::time_point now, std::string
 /// `started_at` (RFC 3339, "" where none runs).
 std::optional<std::string> reported_since(std::string_view report, std::string_view started_at);
 
-/// How many the text of a kServerRestartedAnnotation counts; 0 of "".
+/// The text of a kServerRestartedAnnotation, and its two numbers. Both are 0 of "".
+std::string restarts_text(int count, int exit_code);
 int restarts_in(std::string_view text);
+int exit_code_in(std::string_view text);
 
 /// When `request` was made, if it answers `report`. Both are values of annotations.
 std::optional<std::chrono::system_clock::time_point> time_of_answer(std::string_view request,

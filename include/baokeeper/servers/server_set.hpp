@@ -73,8 +73,9 @@ struct PodView {
   std::string settings;                // of a read replica: hash of what spec asked of it
   std::string started_at;              // of the running server, as far as its pod has told
   std::string container_started_at{};  // only if the server has restarted in it since
-  std::int64_t restarts = 0;
-  std::optional<int> last_exit;  // exit code of the container's last end
+  std::int64_t restarts = 0;           // of the container
+  std::int64_t restarts_inside = 0;    // of the server, after crashes that its containers outlived
+  std::optional<int> last_exit;  // exit code of the container's last end, or of such a crash since
   std::string last_words;        // its termination message
   Reason end_reason;             // Kubernetes' word for that end, where it says why: "OOMKilled"
   WallTime ended_at{};
@@ -117,6 +118,7 @@ struct PodView {
   /// One whose audit device fails, or whose cache is stale, is not Ready and replicates all the
   /// same.
   bool may_follow() const { return ready || stale_cache || !not_serving.empty(); }
+  std::int64_t server_restarts() const { return restarts + restarts_inside; }
   /// Names one start of the container, and so the image that it runs.
   std::string container_start() const {
     return uid + "/" + std::to_string(restarts) + "/" +

@@ -109,11 +109,11 @@ std::string Phases::why_it_cannot_run(const std::string& version) const {
                            ? ""
                            : ", at the limit of " + pod->memory_limit + " in spec.resources");
   }
-  if (pod->restarts >= kCrashes && !pod->ended_by_node) {
+  if (pod->server_restarts() >= kCrashes && !pod->ended_by_node) {
     return fmt::format(
         "With {}, the copy's server ended {} times, by a crash or at the limit of spec.probes{}",
         version,
-        pod->restarts,
+        pod->server_restarts(),
         servers::words_of(*pod));
   }
   if (!pod->setup_error.empty()) {

@@ -36,6 +36,7 @@ class LabelPlan {
   /// Another pod has the leader's label, or this one has not.
   void stop_awaiting_successor() { awaits_successor_until_ = {}; }
 
+  bool is_leader() const { return role_ == Role::Leader; }
   /// A label will be due without any news from the server.
   bool waits(Time now) const { return keeps_clients(now); }
   /// Whether these labels make the pod the one of Service <c>-active.

@@ -101,6 +101,7 @@ class LabelKeeper {
       if (uptime() >= elected_until_) {
         observe_server(config_.server, plan_);
       }
+      note_role();
       look_for_successor();
       if (const auto labels = plan_.due(uptime())) {
         write(*labels);
@@ -148,10 +149,21 @@ class LabelKeeper {
     Countdown(status && *status < 500 ? kPauseAfterRefusal : kPauseAfterSilence).wait(-1, 0);
   }
 
-  /// From a process of its own, because the notes may be on a disk that hangs.
+  /// Notes are written from a process of their own, because they may be on a disk that hangs.
+  void note_role() {
+    noted_role_ = noting_role_.collect(uptime()).value_or(noted_role_);
+    const bool leads = plan_.is_leader();
+    if (leads == noted_role_.empty()) {
+      noting_role_.repeat(uptime(), {}, [this, leads] {
+        notes_.note_leading(leads);
+        return std::string(leads ? "leader" : "");
+      });
+    }
+  }
+
   void note_outage() {
-    noting_.collect(uptime());
-    noting_.repeat(uptime(), kBetweenOutageNotes, [this] {
+    noting_outage_.collect(uptime());
+    noting_outage_.repeat(uptime(), kBetweenOutageNotes, [this] {
       notes_.note_api_server_away();
       return std::string();
     });
@@ -176,7 +188,9 @@ class LabelKeeper {
   WatchedConfig config_;
   std::string account_;
   ServerNotes notes_;
-  Check noting_;
+  Check noting_outage_;
+  Check noting_role_;
+  std::string noted_role_;
   int wakes_;
   LabelPlan plan_{uptime()};
   Time next_list_{};

@@ -16,12 +16,9 @@ namespace {
 constexpr std::chrono::minutes kKubeletRemembers{10};
 constexpr std::chrono::seconds kShortRun{3};
 constexpr int kMostShortRuns = 5;
-/// In one container. More are a crash loop, which has to show in the pod's status.
-constexpr int kMostRestartsWithoutOutage = 3;
 /// OpenBao's exit code when it refuses its configuration or its seal.
 constexpr int kGaveUp = 1;
 constexpr std::chrono::milliseconds kTimeForApiServer{1000};
-constexpr std::chrono::milliseconds kTimeBeforeExit{250};
 /// Controllers and kube-proxy need up to a minute longer than the API server to return.
 constexpr std::chrono::minutes kTimeForServices{2};
 
@@ -61,30 +58,21 @@ void OwnRestart::server_starts() { server_began_ = uptime(); }
 bool OwnRestart::follows(int exit_code) {
   short_runs_ = uptime() - server_began_ < kShortRun ? short_runs_ + 1 : 0;
   const Crash crash{exit_code, is_first_container_, uptime() - container_began_, short_runs_};
-  if (!knows_own_pod()) {
+  if (!knows_own_pod() || !is_worth_own_restart(crash)) {
     return false;
   }
   const ServerNotes notes(options_.notes_directory);
-  const bool is_worth = is_worth_own_restart(crash);
-  const bool is_outage = is_worth && !can_services_change(options_);
-  // A crash that ends this container is noted for the next one, which must not wait long for that.
-  const Countdown time(is_worth ? kTimeForApiServer : kTimeBeforeExit);
-  if (!is_outage && read_departure(options_.account, time).is_active) {
-    notes.note_leader_crashed();
-  }
   // A pod at rest makes no requests, so it may have missed an outage that has just ended.
-  const bool may_be_outage = is_worth && is_recent(notes.since_leader_crashed()) &&
-                             restarts_without_outage_ < kMostRestartsWithoutOutage;
-  if (!is_outage && !may_be_outage) {
+  const bool has_just_led = is_recent(notes.since_leading());
+  if (!has_just_led && can_services_change(options_)) {
     return false;
   }
-  restarts_without_outage_ += is_outage ? 0 : 1;
   say(fmt::format(
       "the server has ended with exit code {}. It restarts in this container, because {}, and the "
       "kubelet would delay the restart",
       exit_code,
-      is_outage ? "the API server is away or has only just returned"
-                : "the leader's Service may still lead here"));
+      has_just_led ? "the leader's Service may still lead here"
+                   : "the API server is away or has only just returned"));
   kill_children();
   notes.note_restart(exit_code);
   return true;

@@ -1,8 +1,8 @@
 // A crashed server's restart inside its container. The kubelet delays a container's second restart
 // within ten minutes, by up to five minutes. While the API server is away and for a moment after,
 // no Service can leave that pod, so its clients would wait as long. At any other time only a server
-// that has just crashed as the leader restarts so, because people and their alerts look for crashes
-// in the pod's status.
+// that has just led restarts so, because people and their alerts look for crashes in the pod's
+// status.
 #pragma once
 
 #include "baokeeper/pod/supervisor.hpp"
@@ -36,7 +36,6 @@ class OwnRestart {
   std::chrono::milliseconds container_began_;
   std::chrono::milliseconds server_began_{};
   int short_runs_ = 0;
-  int restarts_without_outage_ = 0;
 };
 
 }  // namespace baokeeper::pod

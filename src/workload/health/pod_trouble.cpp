@@ -106,8 +106,8 @@ bool cannot_unseal(const PodView& pod) {
 }
 
 Reason pod_trouble(const PodView& pod, WallTime now) {
-  const bool keeps_ending =
-      pod.restarts >= 2 && pod.last_exit && *pod.last_exit != 0 && !has_outlived_crashes(pod, now);
+  const bool keeps_ending = pod.server_restarts() >= 2 && pod.last_exit && *pod.last_exit != 0 &&
+                            !has_outlived_crashes(pod, now);
   if (pod.lost_since) {
     return kNodeNotResponding;
   }

@@ -46,11 +46,12 @@ bool is_proven(const Observation& seen, const PodView& pod) {
 /// A disk failed for a moment, somebody killed the process, or the KMS was away. If the template
 /// was the cause, the server goes on crashing.
 bool may_be_accident(const PodView& pod) {
-  return (pod.restarts <= 2 || cannot_unseal(pod)) && pod.end_reason != "OOMKilled";
+  return (pod.server_restarts() <= 2 || cannot_unseal(pod)) && pod.end_reason != "OOMKilled";
 }
 
 std::chrono::minutes time_of_doubt(const PodView& pod) {
-  const std::chrono::minutes for_crashes = kTimeToForgive * std::max<std::int64_t>(pod.restarts, 1);
+  const std::chrono::minutes for_crashes =
+      kTimeToForgive * std::max<std::int64_t>(pod.server_restarts(), 1);
   return pod.end_reason == "OOMKilled" ? kTimeToForget : std::min(for_crashes, kTimeToForget);
 }
 
@@ -125,7 +126,7 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
     if (ordinal == next || waits || !has_newest(seen, pod) || is_proven(seen, pod)) {
       continue;
     }
-    const bool ended_once = pod.last_exit && pod.restarts <= 1 && may_be_accident(pod);
+    const bool ended_once = pod.last_exit && pod.server_restarts() <= 1 && may_be_accident(pod);
     if (has_crashed(pod) && !ended_once) {
       return wait_for_template(
           kTemplateFails,

@@ -20,6 +20,7 @@ from dev.stage.waiting import until
 OUTAGE_SECONDS = 70
 NEW_POD_SECONDS = 10  # a question to a silent DNS costs twice as much, or more
 RESTART_SECONDS = 9  # the kubelet's shortest delay is ten
+LONG_RUN_SECONDS = 3  # six shorter runs in a row are a crash loop
 JOIN_SECONDS = 30  # one question of the leader to a silent DNS takes 40
 # The operator gives up the Jobs on a node whose server is silent, too, 20 s after Kubernetes has noticed.
 CALLED_DEAD_SECONDS = 30
@@ -117,6 +118,21 @@ class KubernetesAway(WorkersStory, StoreStory):
         self.assertEqual([write for seen in held for write in seen.lost()], [])
         known.wait_back()
         self.assertEqual(api.at(api.get("Pod", self.namespace, held[0].former), "status", "containerStatuses", 0, "restartCount"), 1)
+
+    def test_a_former_leader_crashes_again_and_again(self):
+        """It has stepped down, and for all that its pod knows the Service has not followed."""
+        plugin.build()
+        self.wait_labels(self.create())
+        known = elections.Known(self.vault)
+        former = self.elect(known, "before_the_crashes", elections.steps_down).former
+        for _ in range(6):
+            before = known.processes()[former]
+            elections.crashes_again(known, former)
+            until(f"{former} to run again", lambda before=before: known.processes().get(former, before) != before, RESTART_SECONDS, 0.2)
+            known.wait_following(30)
+            time.sleep(LONG_RUN_SECONDS)
+        known.wait_back()
+        until("status to count them all", lambda: "restarted 6 times, 5 inside" in plugin.run("status", self.vault.name, "-n", self.namespace).stdout, 30)
 
     def test_some_pod_has_the_label_at_every_moment(self):
         """After an outage the EndpointSlice controller replays the pods' changes, and can stay at any of them for minutes."""

@@ -23,9 +23,6 @@ TEST(OwnRestart, IsLeftToTheKubeletWhereThatIsPromptOrTheServerCannotStart) {
 
 constexpr const char* kWithoutStorage = "HTTP/1.1 500 Internal Server Error\r\n\r\n";
 constexpr const char* kOwnPod = "HTTP/1.1 200 OK\r\n\r\n{}";
-constexpr const char* kActivePod =
-    "HTTP/1.1 200 OK\r\n\r\n"
-    R"({"metadata":{"labels":{"openbao-active":"true"}}})";
 constexpr const char* kCrashesWhenTold =
     "trap 'exit 2' USR1; trap 'exit 3' TERM; sleep 30 & echo $! > plugin; echo up; wait";
 
@@ -89,23 +86,32 @@ TEST_F(OwnRestartTest, FollowsACrashJustAfterAnOutage) {
   EXPECT_TRUE(has_started(2));
 }
 
-TEST_F(OwnRestartTest, FollowsThreeCrashesOfALeaderThatKnowsOfNoOutage) {
+TEST_F(OwnRestartTest, FollowsEveryCrashOfAServerThatHasJustLed) {
   notes().note_started();
-  const auto there = api(kActivePod);
-  EXPECT_EQ(container("echo up; exit 2").wait(), 2);
-  EXPECT_EQ(starts(), 4) << "a crash loop has to show in the pod's status";
+  notes().note_leading(false);
+  const auto there = api(kOwnPod);
+  Forked pod = container();
+  for (int crashes = 1; crashes <= 5; ++crashes) {
+    ASSERT_TRUE(has_started(crashes));
+    pod.kill(SIGUSR1);
+  }
+  EXPECT_TRUE(has_started(6));
+  EXPECT_TRUE(there->requests().empty());
 }
 
-TEST_F(OwnRestartTest, FollowsACrashOfAFormerLeaderThatTheServiceMayNotHaveLeft) {
-  const auto leading = api(kActivePod);
-  EXPECT_EQ(container("echo up; exit 2").wait(), 2);
-  ASSERT_EQ(starts(), 1) << "the kubelet restarts it at once";
+TEST_F(OwnRestartTest, CountsALeadershipUntilTheNextServerStarts) {
+  EXPECT_FALSE(notes().since_leading());
+  notes().note_started();
+  file("notes/leading", "0 yes");
+  EXPECT_EQ(notes().since_leading(), 0ms) << "however long ago it was elected";
+  notes().begin();
+  EXPECT_LT(notes().since_leading().value_or(1h), 1min);
+  EXPECT_FALSE(read("notes/leading").ends_with("yes"));
 
-  const auto following = api(kOwnPod);
-  Forked second = container();
-  ASSERT_TRUE(has_started(2));
-  second.kill(SIGUSR1);
-  EXPECT_TRUE(has_started(3));
+  file("notes/leading", "0 ");
+  const auto there = api(kOwnPod);
+  EXPECT_EQ(container("echo up; exit 2").wait(), 2);
+  EXPECT_EQ(starts(), 1) << "it has led long ago";
 }
 
 TEST_F(OwnRestartTest, GivesUpAServerThatKeepsCrashing) {

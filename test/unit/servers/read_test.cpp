@@ -49,6 +49,11 @@ TEST(PodView, ARestartInsideTheContainerIsAnotherStartOfTheSameImage) {
   EXPECT_EQ(after.started_with, "old:1");
   EXPECT_EQ(before.not_serving, "its disk hangs");
   EXPECT_EQ(after.not_serving, "");
+  EXPECT_EQ(before.server_restarts(), 1);
+  EXPECT_EQ(after.server_restarts(), 2);
+  EXPECT_EQ(after.last_exit, 137) << "although no container has crashed";
+  EXPECT_EQ(view_after("2027-01-15T07:59:00Z 4 in all, last after exit code 2").server_restarts(),
+            5);
 }
 
 TEST(PodView, CrashesOfTheImageBeforeDoNotCountAgainstAChangedOne) {

@@ -360,6 +360,16 @@ TEST(Rollout, EachCrashThatMayBeAnAccidentHoldsTheLastServerForTwoMinutes) {
   EXPECT_EQ(decide_rollout(seen).kind, RolloutDecisionKind::HandOver) << "the kubelet restarted";
 }
 
+TEST(Rollout, CrashesInsideAContainerCountAgainstTheTemplate) {
+  Observation seen = all_but_the_last();
+  PodView& crashed = seen.pods.at(2);
+  crashed.last_exit = 2;
+  crashed.restarts = 1;
+  crashed.restarts_inside = 2;
+  crashed.started_at = "2027-01-15T07:57:00Z";
+  EXPECT_EQ(decide_rollout(seen).reason, "TemplateFails");
+}
+
 TEST(Rollout, OneEndOfAServerThatIsNotBackYetIsNotBlamedOnTheTemplate) {
   Observation seen = all_but_the_last();
   PodView& killed = seen.pods.at(2);

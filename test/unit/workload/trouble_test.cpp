@@ -132,6 +132,9 @@ TEST(PodTrouble, EarlierCrashesDoNotExplainAServerThatRunsOn) {
   pod.last_exit = 137;
   EXPECT_EQ(pod_trouble(pod, WallTime{std::chrono::seconds{59}}), "CrashLoopBackOff");
   EXPECT_EQ(pod_trouble(pod, WallTime{std::chrono::seconds{60}}), "");
+  pod.restarts = 1;
+  pod.restarts_inside = 1;
+  EXPECT_EQ(pod_trouble(pod, WallTime{std::chrono::seconds{59}}), "CrashLoopBackOff");
 }
 
 TEST(PodTrouble, AnImageNamesTheFieldsThatItComesFrom) {
