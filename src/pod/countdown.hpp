@@ -12,9 +12,9 @@ namespace baokeeper::pod {
 
 class Countdown {
  public:
-  /// REQUIRES: time > 0
-  explicit Countdown(std::chrono::milliseconds time)
-      : timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)) {
+  /// `interruption`: while that descriptor is readable, wait() waits no longer. REQUIRES: time > 0
+  explicit Countdown(std::chrono::milliseconds time, int interruption = -1)
+      : timer_(::timerfd_create(CLOCK_MONOTONIC, TFD_CLOEXEC)), interruption_(interruption) {
     itimerspec once{};
     once.it_value.tv_sec = time.count() / 1000;
     once.it_value.tv_nsec = time.count() % 1000 * 1'000'000;
@@ -24,8 +24,8 @@ class Countdown {
   /// Waits until `fd` (negative: nothing) has one of `events`. False when the time is over first.
   bool wait(int fd, short events) const {
     for (;;) {
-      pollfd waiting[] = {{fd, events, 0}, {timer_.get(), POLLIN, 0}};
-      if (::poll(waiting, 2, -1) < 0 && errno == EINTR) {
+      pollfd waiting[] = {{fd, events, 0}, {timer_.get(), POLLIN, 0}, {interruption_, POLLIN, 0}};
+      if (::poll(waiting, 3, -1) < 0 && errno == EINTR) {
         continue;
       }
       return waiting[0].revents != 0;
@@ -41,6 +41,7 @@ class Countdown {
 
  private:
   Descriptor timer_;
+  int interruption_;
 };
 
 }  // namespace baokeeper::pod

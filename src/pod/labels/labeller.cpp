@@ -41,11 +41,11 @@ constexpr int kMostSweeps = 30;
 /// A server that has won an election calls itself a standby until its setup is over. Requests wait
 /// for that, so the Service can change meanwhile.
 constexpr Time kTimeForSetup{1500};
-/// More than all other wakes between two looks add up to.
-constexpr eventfd_t kElected = 1U << 30U;
 
-void observe_server(const Target& server, LabelPlan& plan) {
-  const auto health = get_text(server, "/v1/sys/health", Countdown(kTimeForHealth));
+/// A server that wins an election just then may answer only after its setup, so that news ends the
+/// question.
+void observe_server(const Target& server, int elections, LabelPlan& plan) {
+  const auto health = get_text(server, "/v1/sys/health", Countdown(kTimeForHealth, elections));
   const boost::json::object body = health ? body_of(*health) : boost::json::object();
   if (health.is(ErrorKind::Unreachable)) {
     plan.observe(Role::Closed, {}, uptime());
@@ -90,16 +90,17 @@ bool unlabel_dead_leaders(const WatchedConfig& config, const std::string& accoun
 
 class LabelKeeper {
  public:
-  LabelKeeper(WatchedConfig config, const SupervisorOptions& options, int wakes)
+  LabelKeeper(WatchedConfig config, const SupervisorOptions& options, int wakes, int elections)
       : config_(std::move(config)),
         account_(options.account),
         notes_(options.notes_directory),
-        wakes_(wakes) {}
+        wakes_(wakes),
+        elections_(elections) {}
 
   [[noreturn]] void run() {
     for (;;) {
       if (uptime() >= elected_until_) {
-        observe_server(config_.server, plan_);
+        observe_server(config_.server, elections_, plan_);
       }
       note_role();
       look_for_successor();
@@ -172,14 +173,14 @@ class LabelKeeper {
   void rest() {
     const Time now = uptime();
     const bool is_awake = now < awake_until_ || plan_.waits(now) || plan_.due(now);
-    Countdown(is_awake ? kBetweenLooksWhenAwake : kBetweenLooksAtRest)
+    Countdown(is_awake ? kBetweenLooksWhenAwake : kBetweenLooksAtRest, elections_)
         .wait(is_awake ? -1 : wakes_, POLLIN);
     eventfd_t count = 0;
     if (::eventfd_read(wakes_, &count) == 0) {
       awake_until_ = uptime() + kStaysAwake;
     }
     // News that has waited behind a request to Kubernetes may be out of date.
-    if (count >= kElected && !plan_.due(uptime())) {
+    if (::eventfd_read(elections_, &count) == 0 && !plan_.due(uptime())) {
       plan_.observe(Role::Leader, {}, uptime());
       elected_until_ = uptime() + kTimeForSetup;
     }
@@ -192,6 +193,7 @@ class LabelKeeper {
   Check noting_role_;
   std::string noted_role_;
   int wakes_;
+  int elections_;
   LabelPlan plan_{uptime()};
   Time next_list_{};
   Time awake_until_ = uptime() + kStaysAwake;
@@ -214,17 +216,21 @@ void Labeller::start(const SupervisorOptions& options) {
     return;
   }
   wakes_ = Descriptor(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
+  elections_ = Descriptor(::eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK));
   process_ = ::fork();
   if (process_ == 0) {
     ::prctl(PR_SET_PDEATHSIG, SIGKILL);
     std::signal(SIGCHLD, SIG_IGN);  // its own children need no reaping then
-    LabelKeeper(read_watched_config(*config), options, wakes_.get()).run();
+    LabelKeeper(read_watched_config(*config), options, wakes_.get(), elections_.get()).run();
   }
 }
 
 void Labeller::wake(RoleHint hint) const {
   if (wakes_ && hint != RoleHint::None) {
-    ::eventfd_write(wakes_.get(), hint == RoleHint::Elected ? kElected : 1);
+    ::eventfd_write(wakes_.get(), 1);
+  }
+  if (elections_ && hint == RoleHint::Elected) {
+    ::eventfd_write(elections_.get(), 1);
   }
 }
 

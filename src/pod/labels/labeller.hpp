@@ -30,6 +30,7 @@ class Labeller {
 
  private:
   Descriptor wakes_;
+  Descriptor elections_;
   pid_t process_ = 0;
 };
 

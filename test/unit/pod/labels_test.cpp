@@ -1,6 +1,10 @@
+#include "../../../src/pod/health_request.hpp"
 #include "../../../src/pod/labels/decide_labels.hpp"
+#include "unit/pod/scripted_server.hpp"
 
 #include <gtest/gtest.h>
+
+#include <sys/eventfd.h>
 
 namespace baokeeper::pod {
 namespace labels_test {
@@ -115,6 +119,15 @@ TEST(LabelHints, ComeFromElectionsAndNotFromADeadPeer) {
   EXPECT_EQ(role_hint_in(R"({"@message":"acquired lock, enabling active operation"})"),
             RoleHint::Elected);
   EXPECT_EQ(role_hint_in("[ERROR] storage.raft: failed to heartbeat to: peer=c-1"), RoleHint::None);
+}
+
+TEST(LabelHints, EndAQuestionThatTheServerHoldsUp) {
+  const ScriptedServer in_setup({"hang"});
+  const Descriptor elections(::eventfd(1, EFD_CLOEXEC));
+  const Countdown time(std::chrono::hours{1}, elections.get());
+  EXPECT_TRUE(
+      get_text(*parse_target(in_setup.url()), "/v1/sys/health", time).is(ErrorKind::Timeout))
+      << "any other error would say that the server is gone";
 }
 
 }  // namespace labels_test
