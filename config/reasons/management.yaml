@@ -16,9 +16,27 @@ reasons:
   LeftBehind:
     under: [OpenBaoConfiguration, Event]
     means: >-
-      OpenBao still has a right that Git has withdrawn. That is an item that has left the manifest without `deletionPolicy`, or
-      tokens and leases from before a role was narrowed or deleted. The configuration stays Ready.
-    do: Delete the item, or declare it with a `deletionPolicy` before you remove it. Revoke tokens and leases, or let them expire.
+      An item with data or settings has left the manifest without `deletionPolicy`, and stays in OpenBao. So does what had left before
+      the operator's upgrade. The configuration stays Ready.
+    do: Delete the item in OpenBao, or declare it with a `deletionPolicy` and remove it again.
+  Revoking:
+    under: [OpenBaoAccess, OpenBaoConfiguration]
+    means: A role or user is deleted or has lost a right, and the operator revokes the tokens or leases that still have it.
+  RevocationFailed:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: OpenBao has refused to list, look up or revoke them, so they may still work. The operator tries again until it succeeds.
+    do: Mend what the message names, such as a database that does not answer.
+  NotRevocable:
+    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    means: Batch tokens or certificates may still have a right that Git has withdrawn. The message says when the last one ends. The object stays Ready.
+    do: To end the rights of batch tokens sooner, give their policy another name. Revoke certificates by their serial numbers.
+  CredentialReplaced:
+    under: [Event]
+    means: A role has lost a right, so the token or secret ID in the Secret of `toSecret` is a new one, and the former one has ended.
+  DeletionNeedsApproval:
+    under: [OpenBaoConfiguration, Event]
+    means: A whole object with items that grant access is being deleted, or the last administrator's login has left the manifest. Those items still work.
+    do: Run the command in the message, or declare the items again.
   UndeclaredChange:
     under: [OpenBaoConfiguration, Event]
     means: A field that the manifest does not name is no longer as the operator left it, or could not be reset when it left the manifest.
@@ -59,7 +77,7 @@ reasons:
     means: The login is deleted, because `spec.management.enabled` is false.
   ManagementFailed:
     under: [Event]
-    means: An access could not be taken away, or the network policy could not be written. The operator tries again.
+    means: An access or the items of a deleted configuration could not be taken away, or the network policy or the operator's records could not be written. The operator tries again.
   NamespaceNotAllowed:
     under: [OpenBaoAccess, Event]
     means: The cluster does not allow this namespace. What the access had is taken away.
@@ -109,7 +127,7 @@ reasons:
     do: Edit the manifest, or set `spec.drift` to Correct.
   DriftCorrected:
     under: [Event]
-    means: Somebody had changed the item in OpenBao, or a restore had. It is as declared again. On a cluster, it names an access whose changed role gave a token that is now revoked.
+    means: Somebody had changed the item in OpenBao, or a restore had. It is as declared again.
   ValueNotTaken:
     under: [OpenBaoConfiguration, Event]
     means: OpenBao accepted the request and shows another value, such as the type of a transit key. It is not sent again.
@@ -151,15 +169,15 @@ reasons:
     means: OpenBao warned when it made a key or a certificate, a write changed a field that the manifest does not name, or an unknown field was left out.
   DeletionWaits:
     under: [OpenBaoConfiguration]
-    means: The item has left the manifest. It is deleted after ten seconds, once the other items are in sync, and if it has data, after its leases and a snapshot.
+    means: The item has left the manifest. It is deleted after ten seconds, once what may replace it is in sync. If it has data, it waits for all other items, its leases and a snapshot.
   SnapshotImpossible:
     under: [OpenBaoConfiguration, Event]
     means: A mount, a key, an entity or a secret is to be deleted, and the cluster has no `spec.backup`, or its backup failed.
     do: Mend the backup, or declare the item again with `deletionPolicy` Retain.
   ItemDeleted:
     under: [Event]
-    means: An item with `deletionPolicy` Delete is gone from OpenBao. For a mount the Event names the snapshot.
+    means: An item that has left its manifest is gone from OpenBao. For a mount the Event names the snapshot.
   ItemReturned:
     under: [OpenBaoConfiguration, Event]
-    means: The operator had deleted the item, and a restore of an older snapshot has brought it back. It is not deleted again by itself.
+    means: The operator had deleted an item with data or settings, and a restore of an older snapshot has brought it back. It is not deleted again by itself.
     do: Delete it in OpenBao, or declare it again. Once it is in sync you can remove it, with or without `deletionPolicy`.

@@ -179,6 +179,7 @@ void Operator::start(async::TaskGroup& group) {
   group.spawn("controller", controller_.run());
   group.spawn("operations", operations_controller_.run());
   group.spawn("management", management_->run());
+  group.spawn("revocations", management_->run_revocations());
 }
 
 async::Task<Result<resources::OidcFacts>> Operator::signing_keys() {

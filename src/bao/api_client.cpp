@@ -1,6 +1,7 @@
 #include "baokeeper/bao/api_client.hpp"
 
 #include "codec.hpp"
+#include "list_keys.hpp"
 
 #include "baokeeper/base/server_report.hpp"
 
@@ -20,6 +21,8 @@ constexpr std::chrono::minutes kRestoreTimeout{65};
 constexpr std::chrono::seconds kPaddingTimeout{30};
 // A large RSA key takes many seconds, and an answer that comes too late is lost.
 constexpr std::chrono::seconds kGenerateTimeout{60};
+// The server reads every token before it lists the first, and gives up after 90 s by default.
+constexpr std::chrono::minutes kListTimeout{4};
 constexpr std::size_t kLongestRefusal = 64u << 10;
 
 /// A short body as a whole, cut where it is longer.
@@ -333,6 +336,21 @@ async::Task<Result<boost::json::object>> ApiClient::ask_at(Endpoint at,
   boost::system::error_code failed;
   boost::json::value whole = boost::json::parse(answer->body.reveal(), failed);
   co_return whole.is_object() ? std::move(whole.get_object()) : boost::json::object();
+}
+
+async::Task<Result<Done>> ApiClient::list_at(Endpoint at,
+                                             Token token,
+                                             std::string path,
+                                             KeySink sink) {
+  auto request = read(std::move(at), std::move(path), std::move(token));
+  request.timeout = kListTimeout;
+  auto opened = co_await transport_.open(std::move(request));
+  CO_RETURN_IF_ERROR(opened);
+  if (opened->status == 200) {
+    co_return co_await read_keys(*opened->body, std::move(sink));
+  }
+  const auto refusal = co_await whole(std::move(*opened));
+  co_return refusal.ok() ? error_from_answer(*refusal) : refusal.error();
 }
 
 async::Task<Result<Done>> ApiClient::delete_at(Endpoint at, Token token, std::string path) {

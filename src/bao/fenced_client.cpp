@@ -218,6 +218,13 @@ async::Task<Result<boost::json::object>> FencedClient::read_at(Endpoint at,
   return inner_.read_at(std::move(at), std::move(token), std::move(path), std::move(ns));
 }
 
+async::Task<Result<Done>> FencedClient::list_at(Endpoint at,
+                                                Token token,
+                                                std::string path,
+                                                KeySink sink) {
+  return inner_.list_at(std::move(at), std::move(token), std::move(path), std::move(sink));
+}
+
 async::Task<Result<Done>> FencedClient::delete_at(Endpoint at, Token token, std::string path) {
   if (!may_write_()) {
     co_return not_leading();

@@ -78,18 +78,6 @@ std::string meaning_of(const value& shown) {
   return shown.is_object() ? kube::canonical_text(shown) : fmt::format("{}", word_set(shown));
 }
 
-bool is_wider(std::string_view field, const value& before, const value& after) {
-  if (before.is_int64() && after.is_int64()) {
-    return before.get_int64() > 0 && before.get_int64() < after.get_int64();
-  }
-  if (field.starts_with("disallowed")) {
-    return std::ranges::includes(word_set(before), word_set(after));
-  }
-  const bool grants = field == "policies" || field == "token_policies";
-  return (grants || (before.is_array() && !is_nothing(before))) &&
-         std::ranges::includes(word_set(after), word_set(before));
-}
-
 bool is_zero(const value& value) {
   return is_nothing(value) || (!value.is_structured() && (scalar_text(value) == "false" ||
                                                           normal_form(scalar_text(value)) == "0"));

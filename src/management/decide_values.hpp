@@ -20,11 +20,6 @@ bool means_same(const kube::json::value& wanted, const kube::json::value& shown)
 /// One text for all spellings of a value that OpenBao may show.
 std::string meaning_of(const kube::json::value& shown);
 
-/// Whether `after` only allows more. Except for a list of policies, an empty one may allow all.
-bool is_wider(std::string_view field,
-              const kube::json::value& before,
-              const kube::json::value& after);
-
 /// Whether it is null, false, zero or empty.
 bool is_zero(const kube::json::value& value);
 

@@ -20,7 +20,10 @@ struct Outcome {
 
   bool good() const {
     return reason == "InSync" || reason == "Unverified" || reason == "LeftBehind" ||
-           reason == "AccessGranted";
+           reason == "NotRevocable" || reason == "AccessGranted";
+  }
+  bool is_about_duty() const {
+    return reason == "Revoking" || reason == "RevocationFailed" || reason == "NotRevocable";
   }
   /// It passes without a person, so it gets no Warning.
   bool waits() const { return api::manifest_waits(reason); }
@@ -30,12 +33,14 @@ struct Outcome {
     return !good() && !waits() && reason != "ClusterMissing" && reason != "ManagementOff" &&
            reason != "MountMissing" && reason != "PolicyMissing" && reason != "ValueMissing" &&
            reason != "RefusedByOpenBao" && reason != "AccessObjectRefused" &&
-           reason != "RateLimited" && reason != "SecretRefused" && reason != "EnforcementMissing";
+           reason != "RateLimited" && reason != "SecretRefused" && reason != "EnforcementMissing" &&
+           !is_about_duty();
   }
   /// As an Event.
   bool warns() const {
-    return reason != "ItemDeleted" && reason != "ItemAdopted" &&
-           reason != "ManagementLoginCreated" && reason != "ManagementLoginDeleted";
+    return reason != "ItemDeleted" && reason != "ItemAdopted" && reason != "Revoking" &&
+           reason != "CredentialReplaced" && reason != "ManagementLoginCreated" &&
+           reason != "ManagementLoginDeleted";
   }
   /// Both messages, under the reason that weighs more.
   Outcome and_also(Outcome other) const {

@@ -3,6 +3,7 @@
 #include "decide_values.hpp"
 #include "outcome.hpp"
 
+#include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/text.hpp"
@@ -15,6 +16,7 @@ Error not_sent() { return make_error(ErrorKind::Cancelled, "the request was not 
 constexpr std::chrono::milliseconds kFirstPause{250};
 constexpr std::chrono::milliseconds kLongestPause{4000};
 constexpr std::chrono::minutes kLongestWait{1};
+constexpr std::chrono::minutes kLongestList{5};
 constexpr std::string_view kListQuery = "?list=true";
 
 /// Names may have spaces and any letters. No name has a question mark.
@@ -97,8 +99,15 @@ async::Task<void> Pass::diagnose(ErrorKind kind) {
   requeue_at(now() + std::chrono::seconds{1});
 }
 
-Answer Pass::send_once(Verb verb, std::string path, kube::Object body) {
+Answer Pass::send_once(Verb verb, std::string path, kube::Object body, bao::KeySink sink) {
   bao::Client& bao = services.bao;
+  if (verb == Verb::Stream) {
+    auto listing = bao.list_at(leader_, token_, std::move(path), std::move(sink));
+    const auto listed =
+        co_await async::with_deadline(services.clock, now() + kLongestList, std::move(listing));
+    CO_RETURN_IF_ERROR(listed);
+    co_return kube::Object();
+  }
   if (verb == Verb::Read) {
     co_return co_await bao.read_at(leader_, token_, std::move(path), {});
   }
@@ -142,8 +151,8 @@ async::Task<void> Pass::name_quotas() {
 }
 
 /// A quota refuses a request before it has any effect, so each one can be sent again.
-Answer Pass::send(Verb verb, std::string path, kube::Object body) {
-  const bool changes = verb != Verb::Read && verb != Verb::Schema && verb != Verb::LookUp;
+Answer Pass::send(Verb verb, std::string path, kube::Object body, bao::KeySink sink) {
+  const bool changes = verb == Verb::Write || verb == Verb::Ask || verb == Verb::Delete;
   const async::TimePoint deadline = now() + kLongestWait;
   for (auto pause = kFirstPause;; pause = std::min(2 * pause, kLongestPause)) {
     auto checking = changes ? may_change() : connect();
@@ -151,7 +160,7 @@ Answer Pass::send(Verb verb, std::string path, kube::Object body) {
     if (!allowed) {
       co_return not_sent();
     }
-    auto answer = co_await send_once(verb, escaped(path), body);
+    auto answer = co_await send_once(verb, escaped(path), body, sink);
     if (!answer.is(ErrorKind::Throttled)) {
       writes += changes ? 1 : 0;
       if (answer && !changes && pause != kFirstPause) {
@@ -194,6 +203,28 @@ async::Task<Result<std::vector<std::string>>> Pass::list(std::string path) {
   std::vector<std::string> keys;
   read_into(keys, kube::at(*listed, {"keys"}));
   co_return keys;
+}
+
+Effect Pass::each_key(std::string path, bao::KeySink sink) {
+  const auto listed =
+      co_await send(Verb::Stream, std::move(path) + std::string(kListQuery), {}, std::move(sink));
+  co_return listed.is(ErrorKind::NotFound) ? Result<Done>(Done{}) : done_or_error(listed);
+}
+
+async::Task<Result<api::WallTime>> Pass::leader_time() {
+  const bool connected = co_await connect();
+  if (!connected) {
+    co_return not_sent();
+  }
+  const auto health = co_await services.bao.health(leader_);
+  if (!health) {
+    co_await diagnose(health.error().kind);
+    co_return health.error();
+  }
+  if (health->server_time == std::chrono::sys_seconds()) {
+    co_return make_error(ErrorKind::Malformed, "the leader does not say what time it is");
+  }
+  co_return health->server_time;
 }
 
 Effect Pass::write(std::string path, kube::Object body) {

@@ -8,6 +8,7 @@
 #include "access/state.hpp"
 #include "configuration/decide_write.hpp"
 #include "outcome.hpp"
+#include "revocation/state.hpp"
 
 #include "baokeeper/management/reconciler.hpp"
 
@@ -31,6 +32,10 @@ struct ConfigurationMemory {
   std::uint64_t digest = 0;           // of the object as it was last compared
   std::uint64_t awaited_cluster = 0;  // digest of the cluster while a snapshot is awaited
   Retry retry;
+  bool is_outdated = false;    // something else than its object asks for a comparison
+  bool fills_secrets = false;  // with tokens or secret IDs
+  bool shows_duties = false;
+  bool is_being_compared = false;
 };
 
 /// How far the comparison of a configuration had come when a rate limit quota ended its pass.
@@ -49,6 +54,11 @@ struct HeldAnswer {
 };
 
 struct Memory {
+  /// The two controllers share it, and each tells the other when there is work.
+  std::function<void()> wake_comparison;
+  std::function<void()> wake_revocation;
+  RevocationMemory revocation;
+
   servers::Access login;
   Retry session_retry;
   bool was_refused = false;
@@ -62,6 +72,7 @@ struct Memory {
   std::map<std::string, Record> unsent;
   std::string record_key;
   bool has_unkeyed_records = false;
+  bool has_looked_for_key = false;
 
   std::uint64_t epoch = 0;  // all below holds only as long as this stays
   async::TimePoint next_resync{};
@@ -70,8 +81,6 @@ struct Memory {
   AccessMemory access;
   std::map<std::string, ConfigurationMemory> configurations;
   std::map<std::string, Progress> progress;
-  /// By item, when it lost a right, and the tokens or leases that may still have that.
-  std::map<std::string, std::pair<api::WallTime, std::vector<std::string>>> issued;
 };
 
 /// An object as one pass read it from the store.
@@ -118,8 +127,8 @@ class Pass {
 
   /// False when the pass has stopped. REQUIRES: it was awaited before requests run side by side.
   async::Task<bool> connect();
-  enum class Verb { Read, Schema, LookUp, Write, Ask, Delete };
-  Answer send(Verb verb, std::string path, kube::Object body);
+  enum class Verb { Read, Stream, Schema, LookUp, Write, Ask, Delete };
+  Answer send(Verb verb, std::string path, kube::Object body, bao::KeySink sink = {});
   Answer read(std::string path) { return send(Verb::Read, std::move(path), {}); }
   /// The same, but empty where OpenBao has nothing.
   Answer find(std::string path);
@@ -128,6 +137,10 @@ class Pass {
   Answer list_details(std::string path);
   /// Empty where there is nothing.
   async::Task<Result<std::vector<std::string>>> list(std::string path);
+  /// The same for a list that may not fit into memory.
+  Effect each_key(std::string path, bao::KeySink sink);
+  /// By its own clock, in whole seconds.
+  async::Task<Result<api::WallTime>> leader_time();
   Effect write(std::string path, kube::Object body);
   /// A POST that changes nothing, and gives the whole answer.
   Answer look_up(std::string at, kube::Object body) {
@@ -145,7 +158,7 @@ class Pass {
   async::Task<bool> may_change();
   async::Task<void> diagnose(ErrorKind kind);
   async::Task<void> name_quotas();
-  Answer send_once(Verb verb, std::string path, kube::Object body);
+  Answer send_once(Verb verb, std::string path, kube::Object body, bao::KeySink sink = {});
 
   bao::Endpoint leader_;
   bao::Token token_;
@@ -190,9 +203,13 @@ async::Task<std::optional<Session>> open_session(Pass& pass);
 
 /// An error unless OpenBao then shows `wanted`.
 Effect write_and_read(Pass& pass, std::string path, kube::Object body, kube::Object wanted);
-/// Writes `wanted` unless OpenBao shows it, and gives what OpenBao had if that differed. `whole`:
-/// the schema of a path that the operator owns whole, whose other fields it resets.
-Answer keep_as_wanted(Pass& pass, std::string path, kube::Object wanted, Endpoint whole = {});
+/// Writes `wanted` unless OpenBao shows it. `whole`: the schema of a path that the operator owns
+/// whole, whose other fields it resets. `duty`: for the case that OpenBao has something else.
+Effect keep_as_wanted(Pass& pass,
+                      std::string path,
+                      kube::Object wanted,
+                      Endpoint whole = {},
+                      std::optional<Duty> duty = {});
 
 /// Gives a JWT mount the API server's signing keys, if it has others.
 Effect follow_keys(Pass& pass, std::string mount, Endpoint whole = {});

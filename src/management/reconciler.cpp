@@ -5,6 +5,7 @@
 #include "access/accesses.hpp"
 #include "configuration/configurations.hpp"
 #include "outcome.hpp"
+#include "revocation/revocation.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/hash.hpp"
@@ -93,14 +94,18 @@ void begin_resync_if_due(Pass& pass) {
   if (changed) {
     memory.configurations.clear();
     memory.progress.clear();
-    memory.issued.clear();
-    memory.looks_for_gone = true;
+    memory.revocation.next_load = {};
+    memory.has_looked_for_key = false;
+    if (!memory.revocation.duties.empty()) {
+      memory.wake_revocation();
+    }
     memory.session_retry = {};
     memory.login_given_up = false;
   }
   if (changed || pass.now() >= memory.next_resync) {
     memory.next_resync = pass.now() + kResync;
     memory.keys_due = true;
+    memory.looks_for_gone = true;
     memory.access.compare_again();
   }
   pass.requeue_at(memory.next_resync);
@@ -148,8 +153,11 @@ Effect run_pass(Pass& pass) {
   }
   begin_resync_if_due(pass);
 
+  co_await load_duties(pass);
   co_await reconcile_accesses(pass);
   co_await reconcile_configurations(pass);
+  co_await begin_revocations(pass);
+  co_await add_key_to_records(pass);
   co_await follow_own_keys(pass);
   if (!pass.stopped) {
     co_return Done{};
@@ -185,6 +193,16 @@ void count_not_ready(Pass& pass, telemetry::Metrics& metrics) {
                 {key.namespace_, key.name, std::string(resource.kind)},
                 static_cast<double>(count));
   }
+  if (pass.memory.revocation.loaded) {
+    metrics.set("baokeeper_cluster_revocations_pending",
+                {key.namespace_, key.name},
+                static_cast<double>(count_pending(pass.memory.revocation)));
+  }
+}
+
+runtime::ControllerOptions for_revocations(runtime::ControllerOptions options) {
+  options.name = "openbaocluster-revocations";
+  return options;
 }
 
 }  // namespace
@@ -199,9 +217,16 @@ Reconciler::Reconciler(Services services,
           services_.context,
           services_.clock,
           metrics,
-          std::move(options),
+          options,
           [this](ClusterKey key) { return reconcile(std::move(key)); },
-          [this, ready = std::move(ready)] { return ready() && has_listed(); }) {
+          [this, ready] { return ready() && has_listed(); }),
+      revocations_(
+          services_.context,
+          services_.clock,
+          metrics,
+          for_revocations(std::move(options)),
+          [this](ClusterKey key) { return revoke(std::move(key)); },
+          std::move(ready)) {
   services_.declarations.subscribe([this](const ClusterKey& key) { declared(key); });
 }
 
@@ -264,7 +289,9 @@ async::Task<Result<runtime::Requeue>> Reconciler::reconcile(ClusterKey key) {
   CO_RETURN_IF_ERROR(cluster);
   auto& memory = memories_[key];
   if (memory == nullptr) {
-    memory = std::make_unique<Memory>();
+    memory = std::make_shared<Memory>();
+    memory->wake_comparison = [this, key] { controller_.enqueue(key); };
+    memory->wake_revocation = [this, key] { revocations_.enqueue(key); };
   }
   Pass pass(services_, *memory, std::move(cluster).value());
   const auto done = co_await run_pass(pass);
@@ -274,6 +301,27 @@ async::Task<Result<runtime::Requeue>> Reconciler::reconcile(ClusterKey key) {
   }
   CO_RETURN_IF_ERROR(done);
   co_return runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));
+}
+
+async::Task<Result<runtime::Requeue>> Reconciler::revoke(ClusterKey key) {
+  const kube::Cached* cached = services_.store.find(kube::kOpenBaoClusters, key);
+  const auto known = memories_.find(key);
+  if (cached == nullptr || known == memories_.end()) {
+    co_return runtime::Requeue::done();
+  }
+  const std::shared_ptr<Memory> memory = known->second;  // the cluster may go meanwhile
+  auto cluster = api::parse_cluster(kube::Store::parse(*cached));
+  CO_RETURN_IF_ERROR(cluster);
+  Pass pass(services_, *memory, std::move(cluster).value());
+  if (why_unmanaged(*pass.cluster) || why_busy(*pass.cluster) ||
+      services_.handover(key) > async::Duration::zero()) {
+    memory->revocation.scans = {};
+    co_return runtime::Requeue::done();  // the first comparison afterwards wakes it
+  }
+  co_await carry_out_duties(pass);
+  co_return memory->revocation.duties.empty() || pass.next == async::TimePoint::max()
+      ? runtime::Requeue::done()
+      : runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));
 }
 
 }  // namespace baokeeper::management

@@ -2,7 +2,7 @@
 // is asked, because a standby may show what was there a moment ago. Reactor thread only.
 #include "configuration/decide_drift.hpp"
 #include "decide_values.hpp"
-#include "pass.hpp"
+#include "revocation/revocation.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
@@ -178,25 +178,25 @@ Effect write_and_read(Pass& pass, std::string path, kube::Object body, kube::Obj
   co_return done_or_error(after);
 }
 
-Answer keep_as_wanted(Pass& pass, std::string path, kube::Object wanted, Endpoint whole) {
+Effect keep_as_wanted(
+    Pass& pass, std::string path, kube::Object wanted, Endpoint whole, std::optional<Duty> duty) {
   const auto shown = co_await pass.find(path);
   CO_RETURN_IF_ERROR(shown);
   const kube::Object body = with_resets(wanted, std::move(whole), *shown);
   if (!shown->empty() && shows_all(body, *shown)) {
-    co_return kube::Object();
+    co_return Done{};
   }
-  const auto written = co_await write_and_read(pass, path, body, wanted);
-  co_return written ? shown : written.error();
+  co_return co_await with_duty(
+      pass, shown->empty() ? std::nullopt : duty, write_and_read(pass, path, body, wanted));
 }
 
 Effect follow_keys(Pass& pass, std::string mount, Endpoint whole) {
   const auto keys = co_await pass.services.signing_keys();
   CO_RETURN_IF_ERROR(keys);
-  const auto kept = co_await keep_as_wanted(pass,
-                                            fmt::format("auth/{}/config", mount),
-                                            resources::jwt_configuration(*pass.cluster, *keys),
-                                            std::move(whole));
-  co_return done_or_error(kept);
+  co_return co_await keep_as_wanted(pass,
+                                    fmt::format("auth/{}/config", mount),
+                                    resources::jwt_configuration(*pass.cluster, *keys),
+                                    std::move(whole));
 }
 
 async::Task<void> give_up_login(Pass& pass) {

@@ -150,10 +150,12 @@ std::string next_step(const Object& cluster, const View& view, const std::string
   auto backups = about_backups(cluster, view, flags);
   for (const auto& warning : view.warnings) {
     if (backups.empty() && warning.of_manifest) {  // an application may be locked out
-      return "put right what " + warning.type + " says above.";
+      return warning.reason == "Revoking" ? "wait until the operator has revoked the tokens of " +
+                                                warning.type + ". They work until then."
+                                          : "put right what " + warning.type + " says above.";
     }
   }
-  if (backups.empty() && !view.warnings.empty()) {
+  if (backups.empty() && !view.warnings.empty() && view.warnings.front().reason != "NotRevocable") {
     return "nothing is urgent. In time, do what " + view.warnings.front().type + " says above.";
   }
   return backups.empty() ? "nothing to do." : backups;

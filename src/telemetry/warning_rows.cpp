@@ -18,6 +18,11 @@ std::vector<MetricRow> with_warning_rows(std::vector<MetricRow> rows) {
        "1 for each entry of status.warnings. The subject is a mount, a server, or a check that "
        "cannot be made.",
        {}},
+      {"baokeeper_cluster_revocations_pending",
+       Gauge,
+       {"namespace", "cluster"},
+       "Roles and users whose tokens or leases still have a right that Git has withdrawn.",
+       {}},
       {"baokeeper_cluster_leases",
        Gauge,
        {"namespace", "cluster"},

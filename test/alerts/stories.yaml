@@ -116,6 +116,13 @@
   labels: {kind: OpenBaoConfiguration}
   says: An OpenBaoConfiguration of OpenBao team/vault is not Ready.
 
+- story: A role is removed while its database is down, so its leases stay.
+  series: {baokeeper_cluster_revocations_pending: 0x5 1x30}
+  silent: 15m
+  fires: 16m
+  alert: OpenBaoRevocationPending
+  says: Tokens of OpenBao team/vault still have a right that was withdrawn.
+
 - story: An audit log fills a volume.
   series: {baokeeper_cluster_volumes_nearly_full: 0x5 1x34}
   silent: 15m

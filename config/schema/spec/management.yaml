@@ -111,8 +111,8 @@ AccessSpec:
 
 ItemDeletionPolicy:
   description: >-
-    What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If it is absent, the item
-    stays as with Retain, and status lists it as LeftBehind.
+    What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If it is absent, an item that
+    grants access is deleted and its tokens are revoked. Any other stays, and status lists it as LeftBehind.
   type: string
   enum: [Retain, Delete]
 

@@ -26,7 +26,7 @@ ItemStatus:
       description: Namespace of OpenBao that it is in; absent means the root namespace.
       type: string
     state:
-      description: InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
+      description: InSync, Unverified, LeftBehind, NotRevocable, or the reason why it keeps the configuration from being Ready.
       type: string
     message:
       description: What could not be compared, or why the item is not in sync and what to do.
@@ -51,6 +51,12 @@ ItemStatus:
       items:
         description: Name and hash of a field.
         type: string
+    notTaken:
+      description: Settings of a policy or mount that OpenBao was sent and shows otherwise. They are not sent again.
+      type: array
+      items:
+        description: Name of a setting.
+        type: string
     baseline:
       description: >-
         Hashes of the fields that the manifest does not name, as the operator left them. A field that has its default is
@@ -68,6 +74,9 @@ ItemStatus:
     deletionPolicy:
       description: The item's deletionPolicy, which counts once it leaves the manifest.
       type: string
+    grantsAccess:
+      description: The item grants access and does not say Retain, so it is deleted once it leaves the manifest.
+      type: boolean
     leftAt:
       description: When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.
       type: string
@@ -86,12 +95,12 @@ DeclaredStatus:
       type: integer
       format: int64
     items:
-      description: One line for each item of spec, and for each that has left it and is still in OpenBao.
+      description: One line for each item of spec, and for each that has left it and is still in OpenBao or has tokens to revoke.
       type: array
       items:
         $ref: ItemStatus
     deleted:
-      description: The last 256 items that the operator has deleted. It reports one that a restore brings back.
+      description: The last 256 items that the operator has deleted or retained. After a restore it deletes one that grants access again, and reports another.
       type: array
       items:
         $ref: ItemStatus

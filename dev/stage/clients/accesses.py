@@ -1,6 +1,7 @@
 """OpenBaoConfigurations and OpenBaoAccesses as people apply them, and the application that gets in by one."""
 
 import base64
+import contextlib
 import urllib.parse
 from typing import Any
 
@@ -107,6 +108,15 @@ class Configuration(_Manifest):
 
     def apply(self, **spec: Any) -> None:
         self._apply({"cluster": self.cluster.name, **spec})
+
+    def approve_deletion(self, what: str = "") -> None:
+        """Of the whole object, or of these items."""
+        self.merge(metadata={"annotations": {"openbao.org/approve-deletion": what or self.name}})
+
+    def remove(self) -> None:
+        with contextlib.suppress(api.Refused):  # it may be gone already
+            self.approve_deletion()
+        super().remove()
 
     def item(self, name: str) -> Json:
         """The line of status.items about this policy or path; empty where there is none."""

@@ -123,7 +123,8 @@ spec:
                     deletionPolicy:
                       description: >-
                         What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If
-                        it is absent, the item stays as with Retain, and status lists it as LeftBehind.
+                        it is absent, an item that grants access is deleted and its tokens are revoked. Any other
+                        stays, and status lists it as LeftBehind.
                       type: string
                       enum: [Retain, Delete]
               mounts:
@@ -331,7 +332,8 @@ spec:
                     deletionPolicy:
                       description: >-
                         What happens in OpenBao when this item leaves the manifest, or the manifest is deleted. If
-                        it is absent, the item stays as with Retain, and status lists it as LeftBehind.
+                        it is absent, an item that grants access is deleted and its tokens are revoked. Any other
+                        stays, and status lists it as LeftBehind.
                       type: string
                       enum: [Retain, Delete]
           status:
@@ -343,7 +345,9 @@ spec:
                 type: integer
                 format: int64
               items:
-                description: One line for each item of spec, and for each that has left it and is still in OpenBao.
+                description: >-
+                  One line for each item of spec, and for each that has left it and is still in OpenBao or has tokens
+                  to revoke.
                 type: array
                 items:
                   description: One policy, mount or write.
@@ -360,7 +364,8 @@ spec:
                       type: string
                     state:
                       description: >-
-                        InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
+                        InSync, Unverified, LeftBehind, NotRevocable, or the reason why it keeps the configuration
+                        from being Ready.
                       type: string
                     message:
                       description: What could not be compared, or why the item is not in sync and what to do.
@@ -386,6 +391,14 @@ spec:
                       items:
                         description: Name and hash of a field.
                         type: string
+                    notTaken:
+                      description: >-
+                        Settings of a policy or mount that OpenBao was sent and shows otherwise. They are not sent
+                        again.
+                      type: array
+                      items:
+                        description: Name of a setting.
+                        type: string
                     baseline:
                       description: >-
                         Hashes of the fields that the manifest does not name, as the operator left them. A field that
@@ -405,6 +418,10 @@ spec:
                     deletionPolicy:
                       description: The item's deletionPolicy, which counts once it leaves the manifest.
                       type: string
+                    grantsAccess:
+                      description: >-
+                        The item grants access and does not say Retain, so it is deleted once it leaves the manifest.
+                      type: boolean
                     leftAt:
                       description: >-
                         When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.
@@ -416,7 +433,8 @@ spec:
                       format: date-time
               deleted:
                 description: >-
-                  The last 256 items that the operator has deleted. It reports one that a restore brings back.
+                  The last 256 items that the operator has deleted or retained. After a restore it deletes one that
+                  grants access again, and reports another.
                 type: array
                 items:
                   description: One policy, mount or write.
@@ -433,7 +451,8 @@ spec:
                       type: string
                     state:
                       description: >-
-                        InSync, Unverified, LeftBehind, or the reason why it keeps the configuration from being Ready.
+                        InSync, Unverified, LeftBehind, NotRevocable, or the reason why it keeps the configuration
+                        from being Ready.
                       type: string
                     message:
                       description: What could not be compared, or why the item is not in sync and what to do.
@@ -459,6 +478,14 @@ spec:
                       items:
                         description: Name and hash of a field.
                         type: string
+                    notTaken:
+                      description: >-
+                        Settings of a policy or mount that OpenBao was sent and shows otherwise. They are not sent
+                        again.
+                      type: array
+                      items:
+                        description: Name of a setting.
+                        type: string
                     baseline:
                       description: >-
                         Hashes of the fields that the manifest does not name, as the operator left them. A field that
@@ -478,6 +505,10 @@ spec:
                     deletionPolicy:
                       description: The item's deletionPolicy, which counts once it leaves the manifest.
                       type: string
+                    grantsAccess:
+                      description: >-
+                        The item grants access and does not say Retain, so it is deleted once it leaves the manifest.
+                      type: boolean
                     leftAt:
                       description: >-
                         When the item left the manifest, or OpenBao. It is deleted ten seconds later at the earliest.

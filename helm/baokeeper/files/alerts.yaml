@@ -187,6 +187,16 @@ groups:
         OpenBao does not have what the manifest declares. Condition Ready says what to do:
         kubectl get {{ $labels.kind }} --all-namespaces
       runbook: docs/reference/reasons.md#accesses-and-configurations
+  - alert: OpenBaoRevocationPending
+    expr: baokeeper_cluster_revocations_pending > 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: Tokens of OpenBao {{ $labels.namespace }}/{{ $labels.cluster }} still have a right that was withdrawn.
+      description: >-
+        The operator has not been able to revoke them for ten minutes. Condition Ready or an Event of the cluster says why:
+        kubectl baokeeper status {{ $labels.cluster }} -n {{ $labels.namespace }}
+      runbook: docs/operations/configuration.md#rights-that-git-has-withdrawn
   - alert: OpenBaoPausedForLong
     expr: baokeeper_cluster_paused == 1
     for: 1d

@@ -14,6 +14,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -191,6 +192,8 @@ struct Capabilities {
   bool has(std::string_view capability) const;
 };
 
+using KeySink = std::function<void(std::string_view)>;
+
 /// A file system that a server sees.
 struct FileSystem {
   std::string path;             // where it is mounted
@@ -339,6 +342,12 @@ class Client {
                                                           Token token,
                                                           std::string path,
                                                           boost::json::object body) = 0;
+  /// A list of any length: `sink` gets each key as it arrives. `path` ends with its query. Once the
+  /// answer has begun it has no deadline of its own.
+  virtual async::Task<Result<Done>> list_at(Endpoint at,
+                                            Token token,
+                                            std::string path,
+                                            KeySink sink) = 0;
   /// DELETE of any path below /v1/. What is not there counts as deleted.
   virtual async::Task<Result<Done>> delete_at(Endpoint at, Token token, std::string path) = 0;
   /// The server's OpenAPI document of that one path. NotFound where nothing serves it.

@@ -77,6 +77,10 @@ class FencedClient final : public Client {
                                                    Token token,
                                                    std::string path,
                                                    std::string ns) override;
+  async::Task<Result<Done>> list_at(Endpoint at,
+                                    Token token,
+                                    std::string path,
+                                    KeySink sink) override;
   async::Task<Result<Done>> delete_at(Endpoint at, Token token, std::string path) override;
   async::Task<Result<boost::json::object>> schema_at(Endpoint at,
                                                      Token token,

@@ -1,7 +1,7 @@
 // The third controller: it gives each cluster with spec.management what its OpenBaoConfigurations
 // and OpenBaoAccesses declare. It has its own queue and its own login, and writes nothing into the
-// cluster's status. Lifetime: everything in Services outlives it; it outlives run(). Reactor thread
-// only.
+// cluster's status. Revocations have a second queue, so that they hold nothing up. Lifetime:
+// everything in Services outlives it; it outlives run(). Reactor thread only.
 #pragma once
 
 #include "baokeeper/management/declarations.hpp"
@@ -39,9 +39,16 @@ class Reconciler {
   Reconciler& operator=(const Reconciler&) = delete;
 
   async::Task<void> run() { return controller_.run(); }
-  void wake() { controller_.wake(); }
-  void stop() { controller_.stop(); }
-  std::uint64_t passes() const { return controller_.started(); }
+  async::Task<void> run_revocations() { return revocations_.run(); }
+  void wake() {
+    controller_.wake();
+    revocations_.wake();
+  }
+  void stop() {
+    controller_.stop();
+    revocations_.stop();
+  }
+  std::uint64_t passes() const { return controller_.started() + revocations_.started(); }
   /// The cluster or one of its objects has changed in `store`.
   void changed(const ClusterKey& key, const kube::Resource& resource);
 
@@ -50,11 +57,13 @@ class Reconciler {
   bool concerns(const ClusterKey& key, const kube::Resource& resource) const;
   void declared(const ClusterKey& key);
   async::Task<Result<runtime::Requeue>> reconcile(ClusterKey key);
+  async::Task<Result<runtime::Requeue>> revoke(ClusterKey key);
 
   Services services_;
   telemetry::Metrics& metrics_;
-  std::map<ClusterKey, std::unique_ptr<Memory>> memories_;  // only of clusters that concern it
+  std::map<ClusterKey, std::shared_ptr<Memory>> memories_;  // only of clusters that concern it
   runtime::Controller controller_;
+  runtime::Controller revocations_;
 };
 
 }  // namespace baokeeper::management

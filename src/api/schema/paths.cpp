@@ -2264,10 +2264,12 @@ constexpr ItemStatus::ItemStatus(const Field* up, const char* own_name) : Block(
   , fields(this, "fields")
   , revision(this, "revision")
   , reported(this, "reported")
+  , notTaken(this, "notTaken")
   , baseline(this, "baseline")
   , uuid(this, "uuid")
   , made(this, "made")
   , deletionPolicy(this, "deletionPolicy")
+  , grantsAccess(this, "grantsAccess")
   , leftAt(this, "leftAt")
   , snapshotRequestedAt(this, "snapshotRequestedAt")
 {}

@@ -28,6 +28,7 @@ bool read_changes(Pass& pass, const std::optional<api::AccessRules>& rules) {
       continue;
     }
     AccessEntry& entry = memory.entries[cached->key()];
+    entry.need = std::exchange(entry.is_outdated, false) ? Need::Changed : entry.need;
     if (entry.digest == cached->digest()) {
       continue;
     }
@@ -168,19 +169,9 @@ async::Task<void> reconcile_accesses(Pass& pass) {
            refused_by_openbao("take away the accesses that are gone", swept.error()).message});
     }
   }
-  bool failed = obstacle || memory.sweep_due;
+  const bool failed = obstacle || memory.sweep_due;
   if (auto batch = next_batch(pass); !pass.stopped) {
     co_await grant_accesses(pass, std::move(batch), std::move(obstacle));
-  }
-  if (!memory.repaired.empty()) {
-    const auto revoked = co_await revoke_foreign_tokens(pass);
-    failed = failed || !revoked;
-    if (!revoked && !pass.stopped) {
-      pass.event({"ManagementFailed",
-                  refused_by_openbao("revoke the tokens of a role that somebody had changed",
-                                     revoked.error())
-                      .message});
-    }
   }
   if (failed ||
       !std::ranges::all_of(memory.entries, [](const auto& one) { return one.second.granted; })) {

@@ -28,9 +28,6 @@ Effect sweep_accesses(Pass& pass);
 async::Task<void> grant_accesses(Pass& pass,
                                  std::vector<ObjectKey> batch,
                                  std::optional<Outcome> obstacle);
-/// Of the roles that were put right: a token keeps what its role gave it. Looks at some of the
-/// cluster's tokens, and requeues for the rest.
-Effect revoke_foreign_tokens(Pass& pass);
 
 // objects.cpp
 /// Nothing when both are as they should be. An object of that name that is somebody else's is left
@@ -44,6 +41,12 @@ inline constexpr std::string_view kAccessMountDescription = "Applications, by th
 
 inline std::string access_mount() { return fmt::format("auth/{}", api::kAccessMount); }
 
+inline Duty duty_of_role(std::string_view role) {
+  return {.role = fmt::format("{}/role/{}", access_mount(), role),
+          .mount = access_mount(),
+          .mount_type = "jwt"};
+}
+
 inline bool is_foreign_access_mount(const Mount& mount) {
   return mount.type() != "jwt" ||
          kube::text_at(mount.entry, {"description"}) != kAccessMountDescription;
@@ -53,17 +56,21 @@ template <class Work>
 async::Task<void> spawn_workers(Pass& pass,
                                 async::TaskGroup& group,
                                 async::Task<void> (*worker)(Pass&, Work&),
-                                Work& work) {
-  for (int count = 0; count < kAccessWorkers; ++count) {
+                                Work& work,
+                                int workers) {
+  for (int count = 0; count < workers; ++count) {
     group.spawn("accesses", worker(pass, work));
   }
   co_await group.join();
 }
 
 template <class Work>
-async::Task<void> side_by_side(Pass& pass, async::Task<void> (*worker)(Pass&, Work&), Work& work) {
+async::Task<void> side_by_side(Pass& pass,
+                               async::Task<void> (*worker)(Pass&, Work&),
+                               Work& work,
+                               int workers = kAccessWorkers) {
   async::TaskGroup group(pass.services.context);
-  co_await group.close_after(spawn_workers(pass, group, worker, work));
+  co_await group.close_after(spawn_workers(pass, group, worker, work, workers));
   if (const auto failure = group.failure()) {
     std::rethrow_exception(failure);
   }

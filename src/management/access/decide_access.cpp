@@ -214,7 +214,7 @@ std::variant<Grant, Outcome> decide_grant(const kube::Object& access,
 bool is_foreign_token(const kube::Object& token, const kube::Object& role) {
   const auto given = words_of(kube::at(role, {"token_policies"}));
   const auto is_given = [&given](const auto& one) {
-    return one == "default" || one == given.at(0);
+    return one == "default" || std::ranges::count(given, one) > 0;
   };
   return !role.empty() &&
          kube::text_at(token, {"path"}).starts_with(fmt::format("auth/{}/", api::kAccessMount)) &&

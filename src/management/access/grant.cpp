@@ -2,8 +2,8 @@
 // cluster at rest gets no write, and again after a write, so that AccessGranted is what OpenBao
 // shows.
 #include "../configuration/decide_drift.hpp"
-#include "../configuration/writes.hpp"
 #include "../decide_values.hpp"
+#include "../revocation/revocation.hpp"
 #include "accesses.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -28,7 +28,7 @@ async::Task<Result<Endpoint>> endpoint_at(Pass& pass, std::string path) {
 }
 
 /// The operator owns the policy and the role whole, so it also resets what it does not name.
-Effect write_grant(Pass& pass, const Batch& batch, Grant grant) {
+Effect write_grant(Pass& pass, const Batch& batch, ObjectKey access, Grant grant) {
   // The policy comes first: a role may name one that is not there.
   const std::string path = "sys/policies/acl/" + grant.policy_name;
   const auto shown = co_await pass.find(path);
@@ -40,14 +40,20 @@ Effect write_grant(Pass& pass, const Batch& batch, Grant grant) {
     const auto written = co_await write_and_read(pass, path, step.body, {{"policy", rules}});
     CO_RETURN_IF_ERROR(written);
   }
-  const auto was = co_await keep_as_wanted(
-      pass, fmt::format("{}/role/{}", access_mount(), grant.role_name), grant.role, batch.role);
-  CO_RETURN_IF_ERROR(was);
-  if (!was->empty()) {
-    pass.memory.access.repaired[grant.role_name] = grant.role;
-    pass.memory.access.unchecked.clear();  // those that were checked may be of this role
+  Duty duty = duty_of_role(grant.role_name);
+  duty.access = access.text();
+  co_return co_await keep_as_wanted(pass, duty.role, grant.role, batch.role, duty);
+}
+
+Outcome with_its_duties(const Pass& pass, const ObjectKey& access, Outcome outcome) {
+  std::vector<const OpenDuty*> own;
+  for (const auto& [id, open] : pass.memory.revocation.duties) {
+    if (!open->duty.access.empty() && open->duty.access == access.text()) {
+      own.push_back(open.get());
+    }
   }
-  co_return Done{};
+  // "May log in" would hide what is news.
+  return own.empty() ? outcome : with_duties(outcome.good() ? in_sync() : outcome, own);
 }
 
 async::Task<Outcome> grant_one(Pass& pass, const Batch& batch, kube::Object access) {
@@ -68,7 +74,7 @@ async::Task<Outcome> grant_one(Pass& pass, const Batch& batch, kube::Object acce
     co_return *outcome;
   }
   const auto& grant = std::get<Grant>(decided);
-  const auto written = co_await write_grant(pass, batch, grant);
+  const auto written = co_await write_grant(pass, batch, key, grant);
   CO_REFUSE_IF_ERROR(written, "write the policy and the role");
   const auto refused = co_await write_access_objects(pass, std::move(access), grant);
   co_return refused.value_or(
@@ -92,12 +98,13 @@ async::Task<void> grant_some(Pass& pass, Batch& batch) {
     }
     Declared declared(*cached);
     const Outcome before = declared.outcome();
-    const Outcome outcome = co_await grant_one(pass, batch, declared.object);
+    const Outcome granted = co_await grant_one(pass, batch, declared.object);
+    const Outcome outcome = with_its_duties(pass, key, granted);
     if (pass.stopped) {
       co_return;
     }
     Result<Done> reported = Done{};
-    if (!outcome.waits() || !declared.observed()) {
+    if (!outcome.waits() || !declared.observed() || outcome != granted) {
       reported = co_await report(pass.services, declared, outcome);
     }
     // A mount that was applied in the same moment comes next.
@@ -107,7 +114,7 @@ async::Task<void> grant_some(Pass& pass, Batch& batch) {
     }
     entry.digest = declared.digest;
     entry.need = AccessEntry::Need::Nothing;
-    entry.granted = reported && outcome.good();
+    entry.granted = reported && granted.good();
   }
 }
 
@@ -172,34 +179,6 @@ async::Task<void> grant_accesses(Pass& pass,
     work.obstacle = co_await prepare_batch(pass, work);
   }
   co_await side_by_side(pass, grant_some, work);
-}
-
-Effect revoke_foreign_tokens(Pass& pass) {
-  AccessMemory& memory = pass.memory.access;
-  if (memory.unchecked.empty()) {
-    auto accessors = co_await pass.list("auth/token/accessors");
-    CO_RETURN_IF_ERROR(accessors);
-    memory.unchecked = std::move(accessors).value();
-  }
-  for (int count = 0; !memory.unchecked.empty(); memory.unchecked.pop_back()) {
-    if (++count > kMostLookups) {
-      pass.requeue_at(pass.now());
-      co_return Done{};
-    }
-    const auto token = co_await look_up_issued(pass, {}, memory.unchecked.back());
-    CO_RETURN_IF_ERROR(token);
-    const std::string_view name = kube::text_at(*token, {"meta", "role"});
-    if (is_foreign_token(*token, kube::object_at(memory.repaired, {name}))) {
-      const auto ended = co_await end_credential(pass, {}, Makes::Token, memory.unchecked.back());
-      CO_RETURN_IF_ERROR(ended);
-      pass.event(told("DriftCorrected",
-                      "Role {} of an access was changed, and a token that it gave then is revoked.",
-                      name));
-    }
-  }
-  memory.repaired.clear();
-  memory.unchecked.shrink_to_fit();
-  co_return Done{};
 }
 
 }  // namespace baokeeper::management

@@ -35,6 +35,7 @@ struct AccessEntry {
   bool secret_store = false;
   bool invalid = false;  // it keeps the policy that it had, whatever its ServiceAccount
   bool granted = false;
+  bool is_outdated = false;  // one of its revocations has ended or failed
 };
 
 struct AccessMemory {
@@ -49,9 +50,6 @@ struct AccessMemory {
   /// which also has the accesses whose policy was kept without a look at them.
   bool policies_listed = false;
   std::set<ObjectKey> in_doubt;
-  kube::Object repaired;  // the roles, by name, whose tokens are still to be checked
-  /// The accessors of the tokens that are left to check. Empty until they are listed.
-  std::vector<std::string> unchecked;
   /// When those that are not granted are tried again.
   Retry retry;
 

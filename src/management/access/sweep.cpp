@@ -1,6 +1,7 @@
 // Deletes the roles and policies that no allowed access has. It goes by what OpenBao lists and not
 // by what the operator saw happen, so it also finds what a restore has brought back, and the policy
 // of an access that was deleted and created again while nobody looked.
+#include "../revocation/revocation.hpp"
 #include "accesses.hpp"
 
 namespace baokeeper::management {
@@ -12,11 +13,33 @@ struct Sweep {
   Result<Done> result = Done{};
 };
 
+/// Its tokens have lost their rights with its policy, unless somebody has changed the role.
+Effect delete_role(Pass& pass, std::string name) {
+  Duty duty = duty_of_role(name);
+  const auto shown = co_await pass.find(duty.role);
+  CO_RETURN_IF_ERROR(shown);
+  const auto policies = words_of(kube::at(*shown, {"token_policies"}));
+  const auto access = access_of_role(name).value_or(ObjectKey());
+  const auto entry = pass.memory.access.entries.find(access);
+  const bool stays = entry != pass.memory.access.entries.end() && entry->second.allowed;
+  duty.before = rights_in(duty, *shown);
+  duty.deleted = true;
+  duty.unhurried = policies.size() == 1 && access_of_policy(policies.front()) == access;
+  duty.access = duty.unhurried ? "" : access.text();
+  // Somebody has only deleted its policy, which comes back for the same tokens.
+  const bool comes_back = stays && policies == std::vector{entry->second.policy};
+  co_return co_await with_duty(
+      pass, comes_back ? std::nullopt : std::optional(duty), pass.remove(duty.role));
+}
+
 async::Task<void> delete_paths(Pass& pass, Sweep& sweep) {
   while (!sweep.names.empty()) {
     std::string path = std::move(sweep.names.back());
     sweep.names.pop_back();
-    const auto removed = co_await pass.remove(std::move(path));
+    auto removing = path.starts_with(access_mount())
+                        ? delete_role(pass, path.substr(path.rfind('/') + 1))
+                        : pass.remove(path);
+    const auto removed = co_await std::move(removing);
     sweep.result = removed ? sweep.result : removed;
   }
 }

@@ -147,26 +147,6 @@ Outcome with_other_fields(Outcome outcome,
   return changed.empty() ? outcome : outcome.and_also(change);
 }
 
-bool has_narrowed(const WriteView& before, const WriteView& after, const Outcome& outcome) {
-  const auto narrows = [&before](const auto& field) {
-    const value& was = kube::at(*before.live, {field.key()});
-    return meaning_of(was) != meaning_of(field.value()) &&
-           !is_wider(field.key(), was, field.value());
-  };
-  const bool was_undone = is_one_of(before.line.outcome.reason, "UndeclaredChange Drifted") &&
-                          outcome.good() && before.line.applied == before.item.digest;
-  if (!before.live || !after.live) {
-    return false;
-  }
-  // All else about a group or an entity takes effect at once.
-  const bool has_lost_alias =
-      !is_wider("policies", aliases_besides({}, *before.live), aliases_besides({}, *after.live));
-  return after.mount == "identity"
-             ? has_lost_alias || (was_undone && before.line.outcome.message.find(kAliasesField) !=
-                                                    std::string::npos)
-             : was_undone || std::ranges::any_of(*after.live, narrows);
-}
-
 std::set<std::string> hashes_of_fields(const Item& item) {
   constexpr std::size_t kDigits = 8;
   std::set<std::string> hashes;

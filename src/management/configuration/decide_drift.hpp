@@ -41,10 +41,6 @@ Outcome with_other_fields(Outcome outcome,
                           const Hashes& baseline,
                           const OtherFields& now);
 
-/// Whether the item may have given more until now: this comparison has changed it, or a person has
-/// undone a change.
-bool has_narrowed(const WriteView& before, const WriteView& after, const Outcome& outcome);
-
 // decide_policy.cpp
 struct PolicyStep {
   std::vector<std::string> differing;  // empty where OpenBao has it as declared

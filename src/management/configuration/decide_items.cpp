@@ -27,7 +27,9 @@ int rank_of(const Item& item) {
   // A mount's first CA must be there before a further one, or it would take that one for its own.
   const bool is_further_ca =
       !item.label.empty() && item.name.find("/generate/") != std::string::npos;
-  if (rotates_password(item.name) || is_further_ca) {
+  // A login may need a secret ID that the same comparison replaces.
+  const bool is_login = item.name.starts_with("auth/") && item.name.ends_with("/login");
+  if (rotates_password(item.name) || is_further_ca || is_login) {
     return 5;
   }
   if (item.name.starts_with("sys/quotas/")) {
@@ -137,7 +139,10 @@ std::vector<Line> read_lines(const kube::json::array& stored) {
     read_into(line.reported, at(object, key.reported));
     read_into(line.fields, at(object, key.fields));
     read_into(line.baseline, at(object, key.baseline));
-    line.deletes = text_at(object, key.deletionPolicy) == kDelete;
+    read_into(line.not_taken, at(object, key.notTaken));
+    line.grants = flag_at(object, key.grantsAccess);
+    line.by_default = line.grants && text_at(object, key.deletionPolicy).empty();
+    line.deletes = line.grants || text_at(object, key.deletionPolicy) == kDelete;
     line.retains = text_at(object, key.deletionPolicy) == kRetain;
     line.left_at = time_in(text_at(object, key.leftAt));
     line.snapshot_requested = time_in(text_at(object, key.snapshotRequestedAt));
@@ -162,7 +167,15 @@ kube::json::array to_json(const std::vector<Line>& lines) {
     put_text(object, key.revision, line.revision);
     put_list(object, key.reported, line.reported);
     put_list(object, key.fields, line.fields);
-    put_text(object, key.deletionPolicy, line.deletes ? kDelete : line.retains ? kRetain : "");
+    put_list(object, key.notTaken, line.not_taken);
+    put_text(object,
+             key.deletionPolicy,
+             line.deletes && !line.by_default ? kDelete
+             : line.retains                   ? kRetain
+                                              : "");
+    if (line.grants) {
+      put_at(object, key.grantsAccess) = true;
+    }
     put_text(object, key.leftAt, line.left_at ? format_rfc3339(*line.left_at) : "");
     put_text(object,
              key.snapshotRequestedAt,
@@ -244,10 +257,12 @@ Line line_of(const Item& item, const std::vector<Line>& before) {
 }
 
 Outcome summary(const std::vector<Line>& lines) {
-  enum Rank { NeedsPerson, Waits, LeftBehind, Unverified, InSync };
+  enum Rank { NeedsPerson, Revokes, Waits, LeftBehind, Unverified, InSync };
   const auto rank = [](const Line& line) {
     const Outcome& is = line.outcome;
-    return !is.good()                  ? (is.waits() ? Waits : NeedsPerson)
+    return !is.good()                  ? (is.waits()                ? Waits
+                                          : is.reason == "Revoking" ? Revokes
+                                                                    : NeedsPerson)
            : is.reason == "InSync"     ? InSync
            : is.reason == "Unverified" ? Unverified
                                        : LeftBehind;

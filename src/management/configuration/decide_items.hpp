@@ -49,6 +49,8 @@ struct Item : Place {
   std::string digest;    // of that
   bool deletes = false;
   bool retains = false;  // it says Retain, so it is nobody's concern once it has left
+  bool grants = false;   // access, and does not say Retain: it is deleted without asking for that
+  bool by_default = false;  // it grants access, and has no deletionPolicy
 };
 
 struct Alias {
@@ -63,7 +65,7 @@ struct Alias {
 using Hashes = std::map<std::string, std::string>;
 
 /// One element of status.items. It is all that the operator remembers in Kubernetes, and without
-/// it nothing is deleted.
+/// it no data is deleted.
 struct Line : Place {
   Outcome outcome;
   std::string applied;  // Item::digest when OpenBao last had the item
@@ -75,8 +77,13 @@ struct Line : Place {
   Hashes baseline;
   bool deletes = false;
   bool retains = false;
+  bool grants = false;  // only together with `deletes`
+  bool by_default = false;
+  std::set<std::string> not_taken;  // settings that OpenBao was sent, and shows otherwise
   std::optional<api::WallTime> left_at;
   std::optional<api::WallTime> snapshot_requested;
+
+  void keep() { deletes = grants = by_default = false; }
 };
 
 /// Quotas, policies, mounts, and then the other writes: namespaces, settings of mounts, the rest,

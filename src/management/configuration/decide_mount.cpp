@@ -246,7 +246,7 @@ MountStep decide_mount(const Item& item, const Line& line, const Mounts& mounts,
   if (step.differing.empty()) {
     return only_report(in_sync());
   }
-  if (!edited && line.outcome.message.starts_with(value_not_taken(step.differing).message)) {
+  if (!edited && line.not_taken == std::set(step.differing.begin(), step.differing.end())) {
     return only_report(value_not_taken(step.differing));
   }
   if (const auto fields = edited_since_reported(item, line); !writes) {

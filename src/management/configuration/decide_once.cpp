@@ -57,7 +57,7 @@ Outcome outcome_when_missing(const WriteView& view) {
   if (!view.endpoint.readable || (record.never_shown && view.traits.makes == Makes::Other)) {
     return {"Unverified", "OpenBao accepted the request, and does not show its effect."};
   }
-  if (view.traits.makes != Makes::Other && !is_authority(view.traits)) {
+  if (is_credential(view.traits)) {
     return {"Vanished",
             "OpenBao no longer has this secret ID or token: it has expired, was used up or "
             "destroyed, or an older snapshot was restored. Give the item a new revision to make "
@@ -169,12 +169,14 @@ bool has_lost_its_key(const WriteView& view) {
 
 WriteStep decide_once(const WriteView& view) {
   const Record& record = view.record;
-  if (record.exists && !view.is_revised() && !is_unfinished_intermediate(view) &&
-      !has_new_secret_id(view)) {
+  if (record.exists && !view.is_revised() && !record.outdated &&
+      !is_unfinished_intermediate(view) && !has_new_secret_id(view)) {
     return {.once = true, .outcome = outcome_when_sent(view, record), .record = record};
   }
   if (has_lost_its_record(view)) {
-    return {.once = true, .outcome = vanished(), .record = record};
+    return {.once = true,
+            .outcome = is_credential(view.traits) ? outcome_when_missing(view) : vanished(),
+            .record = record};
   }
   WriteStep step{.once = true, .record = record_of_manifest(view)};
   step.record.found = !record.exists && view.live && !view.is_revised();

@@ -191,7 +191,8 @@ PathTraits traits_of(const Mount& mount, std::string_view path) {
   traits.imports_ca = at("pki", "config/ca issuers/import/+ intermediate/set-signed");
   traits.moves_by_itself = fact_of(kMoving, mount, path);
   // An entity has its MFA keys, and shows none.
-  traits.data_listed_at = at("identity", "entity/name/*") ? "identity/mfa/method/totp" : "";
+  traits.data_listed_at =
+      at("identity", "entity/name/* entity/id/+") ? "identity/mfa/method/totp" : "";
   traits.unnamed = fact_of(kUnnamed, mount, path);
   traits.takes_key = at("ssh", "config/ca issuers/import issuers/import/+") || at("totp", "keys/+");
   traits.once = !traits.rotates.empty() || traits.takes_key || sounds_like_generating(rest) ||

@@ -71,6 +71,9 @@ bool ignores_case(const Mount& mount, std::string_view path);
 inline bool is_authority(const PathTraits& traits) {
   return traits.makes == Makes::RootCa || traits.makes == Makes::IntermediateCa;
 }
+inline bool is_credential(const PathTraits& traits) {
+  return traits.makes != Makes::Other && !is_authority(traits);
+}
 /// For a path that sets only some fields of another, such as users/NAME/policies: that other one.
 std::string whole_of(const Mount& mount, std::string_view path);
 /// policies and token_policies are one field there.

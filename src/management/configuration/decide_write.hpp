@@ -35,12 +35,16 @@ struct Record {
   std::set<std::string> earlier;     // its CAs before this one; the members of a former alias
   std::set<std::string> ended_keys;  // of those of its CAs whose deletion has begun
   std::string ended;        // the accessor of the secret ID or token that its deletion has ended
-  std::string narrowed;     // when the role last lost a right, while older tokens or leases are out
-  kube::json::array items;  // in the record of a whole configuration: what it has put there
-  std::string signer;       // the ID of the issuer that has signed it
-  bool found = false;       // it was there, so the request was never sent
-  bool pending = false;     // a request that is sent once may be on its way
-  bool never_shown = false;  // the path had no value right after the write
+  std::string narrowed;     // when an earlier release left tokens or leases with a lost right
+  kube::json::array wider;  // the rights of a role while somebody had changed it; see rights_in()
+  std::set<std::string> spared;  // the duties that were open when its token or secret ID was made
+  bool outdated = false;         // its role has lost a right since then
+  bool tagged = false;           // its secret ID has kSecretIdTag
+  kube::json::array items;       // in the record of a whole configuration: what it has put there
+  std::string signer;            // the ID of the issuer that has signed it
+  bool found = false;            // it was there, so the request was never sent
+  bool pending = false;          // a request that is sent once may be on its way
+  bool never_shown = false;      // the path had no value right after the write
 
   /// What its hashes are keyed with. It is never stored, and empty until a record is.
   std::string key;

@@ -1,4 +1,4 @@
-// The finalizer of an OpenBaoConfiguration whose items ask for deletion. It never waits for a
+// The finalizer of an OpenBaoConfiguration whose items are to be deleted. It never waits for a
 // cluster or a namespace that is going. Reactor thread only.
 #include "configurations.hpp"
 
@@ -50,15 +50,31 @@ std::vector<Line> stored_lines(const kube::Object& configuration) {
       read_lines(array_at(configuration, schema::kOpenBaoConfiguration.status.items));
   for (const Item& item : read_items(configuration)) {
     for (Line& line : lines) {
-      line.deletes = line.deletes && (item.deletes || static_cast<const Place&>(line) != item);
+      if (static_cast<const Place&>(line) != item) {
+        continue;
+      }
+      line.retains = item.retains;
+      line.by_default = line.grants && !item.deletes;
+      if (item.retains || (!item.deletes && !line.grants)) {
+        line.keep();
+      }
     }
   }
   return lines;
 }
 
+bool has_open_duty(const Pass& pass, std::string_view configuration) {
+  return std::ranges::any_of(pass.memory.revocation.duties, [configuration](const auto& one) {
+    return one.second->duty.configuration == configuration && !one.second->is_carried_out();
+  });
+}
+
 async::Task<bool> may_delete_items(Pass& pass, Declared& declared, ConfigurationMemory& memory) {
   const auto going = co_await is_cluster_going(pass);
-  if (going && (*going || !any_deletes(stored_lines(declared.object)))) {
+  const bool is_held =
+      std::ranges::count(kube::array_at(declared.object, {"metadata", "finalizers"}),
+                         kube::json::value(kFinalizer)) > 0;
+  if (going && (*going || !is_held)) {
     const auto released = co_await set_finalizer(pass.services, declared, false);
     memory.retry.at = pass.now() + std::chrono::seconds{released ? 60 : 1};
     co_return false;

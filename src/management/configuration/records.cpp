@@ -48,6 +48,9 @@ Effect add_key_to_all(Pass& pass) {
   const auto names = co_await pass.list(record_path(""));
   CO_RETURN_IF_ERROR(names);
   for (const std::string& name : *names) {
+    if (name.ends_with('/')) {
+      continue;
+    }
     const auto stored = co_await pass.find(record_path(name));
     CO_RETURN_IF_ERROR(stored);
     if (stored->contains("exists")) {
@@ -60,7 +63,39 @@ Effect add_key_to_all(Pass& pass) {
   co_return Done{};
 }
 
+Effect prepare_key(Pass& pass) {
+  auto done = co_await read_key(pass);
+  if (done && pass.memory.record_key.empty()) {
+    done = co_await make_key(pass);
+  }
+  if (done && pass.memory.has_unkeyed_records) {
+    done = co_await add_key_to_all(pass);
+  }
+  co_return done;
+}
+
 }  // namespace
+
+async::Task<void> add_key_to_records(Pass& pass) {
+  Memory& memory = pass.memory;
+  Result<Done> done = Done{};
+  if (!memory.has_looked_for_key && !pass.stopped) {
+    const auto names = co_await pass.list(record_path(""));
+    done = done_or_error(names);
+    if (names && !std::ranges::all_of(*names, [](const auto& one) { return one.ends_with('/'); })) {
+      done = co_await read_key(pass);
+      memory.has_unkeyed_records |= done && memory.record_key.empty();
+    }
+    memory.has_looked_for_key = done.ok();
+  }
+  if (done && memory.has_unkeyed_records && !pass.stopped) {
+    done = co_await prepare_key(pass);
+  }
+  if (!done && !pass.stopped) {
+    pass.event({"ManagementFailed",
+                refused_by_openbao("give its records their key", done.error()).message});
+  }
+}
 
 Problem restore_records_mount(Comparison& run) {
   const auto mounts = co_await run.mounts_of({});
@@ -96,13 +131,7 @@ Effect write_record(Pass& pass, std::string endpoint, Record record) {
   if (!record.exists && record.used.empty() && record.ended.empty()) {
     co_return co_await pass.remove(path);
   }
-  auto done = co_await read_key(pass);
-  if (done && pass.memory.record_key.empty()) {
-    done = co_await make_key(pass);
-  }
-  if (done && pass.memory.has_unkeyed_records) {
-    done = co_await add_key_to_all(pass);
-  }
+  const auto done = co_await prepare_key(pass);
   CO_RETURN_IF_ERROR(done);
   co_return co_await pass.write(path, record.to_json(pass.memory.record_key));
 }

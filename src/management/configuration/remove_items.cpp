@@ -1,5 +1,6 @@
 // Deletes an item that has left its manifest. What holds data goes only after a snapshot.
-#include "writes.hpp"
+#include "../revocation/revocation.hpp"
+#include "withdrawal/withdrawal.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -19,6 +20,9 @@ async::Task<Result<Contents>> contents_of(Pass& pass, Line line, Mount mount, Re
     const auto keys = co_await pass.list(line.root() + (is_kv ? secrets : traits.data_listed_at));
     if (keys && keys->empty()) {
       co_return Contents::Replaceable;
+    }
+    if (!keys && !is_kv) {  // a mount with too many secrets to list has data
+      co_return keys.error();
     }
   }
   if (traits.makes != Makes::Other) {
@@ -83,7 +87,10 @@ Effect forget_item(Pass& pass, Line line, std::optional<Mount> mount, Record rec
 enum class Afterwards { Gone, Reset, Unchanged, Unknown };
 
 /// Deletes `path` and reads it again. Settings are still shown then, with their defaults.
-async::Task<Result<Afterwards>> delete_and_read(Pass& pass, std::string path, bool is_setting) {
+async::Task<Result<Afterwards>> delete_and_read(Pass& pass,
+                                                std::string path,
+                                                bool is_setting,
+                                                bool is_pki = false) {
   const auto before = co_await pass.read(path);
   const auto removed = co_await pass.remove(path);
   if (!removed && !removed.is(ErrorKind::NotFound)) {
@@ -97,7 +104,7 @@ async::Task<Result<Afterwards>> delete_and_read(Pass& pass, std::string path, bo
     co_return Afterwards::Gone;
   }
   if (!after) {  // a PKI mount answers 500 for what it does not have
-    co_return after.is(ErrorKind::ServerError) && !pass.stopped
+    co_return after.is(ErrorKind::ServerError) && !pass.stopped && is_pki
         ? Result<Afterwards>(Afterwards::Unknown)
         : after.error();
   }
@@ -105,7 +112,33 @@ async::Task<Result<Afterwards>> delete_and_read(Pass& pass, std::string path, bo
                                                                    : Afterwards::Unchanged;
 }
 
-async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount, Record record) {
+/// OpenBao takes no DELETE for the policies of a user.
+async::Task<Result<Afterwards>> reset_policies(Pass& pass, Line line, std::string user) {
+  const auto shown = co_await pass.find(line.root() + user);
+  CO_RETURN_IF_ERROR(shown);
+  if (shown->empty()) {
+    co_return Afterwards::Gone;
+  }
+  kube::Object none{{"token_policies", kube::json::array()}};
+  const auto written = co_await pass.write(line.endpoint(), std::move(none));
+  co_return written ? Result<Afterwards>(Afterwards::Reset) : written.error();
+}
+
+async::Task<Result<Afterwards>> delete_write(Comparison& run,
+                                             Line line,
+                                             Mount mount,
+                                             Record record) {
+  Pass& pass = run.pass;
+  if (is_at(mount, line.name, "userpass", "users/+/policies")) {
+    co_return co_await reset_policies(pass, line, whole_of(mount, line.name));
+  }
+  const auto renamed = co_await find_renamed(run, line);
+  CO_RETURN_IF_ERROR(renamed);
+  if (!renamed->empty()) {
+    const std::string folder = line.name.substr(0, line.name.find("/name/"));
+    co_return co_await delete_and_read(
+        pass, fmt::format("{}{}/id/{}", line.root(), folder, line.uuid), false);
+  }
   const PathTraits traits = traits_of(mount, line.name);
   if (traits.makes != Makes::Other && (!record.made.empty() || !record.earlier.empty())) {
     auto ending = is_authority(traits) ? delete_authorities(pass, line, mount.path, record)
@@ -119,8 +152,8 @@ async::Task<Result<Afterwards>> delete_write(Pass& pass, Line line, Mount mount,
   }
   const bool is_setting = is_at(mount, line.name, "*", "config config/*") ||
                           is_at(mount, line.name, "approle", "role/+/+");
-  const auto deleted =
-      co_await delete_and_read(pass, line.endpoint(), is_setting && !traits.holds_data);
+  const auto deleted = co_await delete_and_read(
+      pass, line.endpoint(), is_setting && !traits.holds_data, mount.type() == "pki");
   if (!deleted || *deleted != Afterwards::Unchanged || !ignores_case(mount, line.name)) {
     co_return deleted;
   }
@@ -138,15 +171,33 @@ async::Task<Result<Afterwards>> delete_mount(Comparison& run, Line line) {
   co_return (*mounts)->with_uuid(line.uuid) == nullptr ? Afterwards::Gone : Afterwards::Unchanged;
 }
 
+Effect delete_into(
+    Comparison& run, Line line, Mount mount, Record record, Result<Afterwards>& deleted) {
+  deleted = co_await delete_write(run, std::move(line), std::move(mount), std::move(record));
+  co_return done_or_error(deleted);
+}
+
+async::Task<Result<Afterwards>> delete_with_duty(Comparison& run,
+                                                 Line line,
+                                                 Mount mount,
+                                                 Record record) {
+  const auto duty = co_await duty_of_deletion(run, line, mount, record);
+  CO_RETURN_IF_ERROR(duty);
+  Result<Afterwards> deleted = Afterwards::Unknown;
+  const auto done =
+      co_await with_duty(run.pass, *duty, delete_into(run, line, mount, record, deleted));
+  co_return done ? deleted : done.error();
+}
+
 /// `evidence` ends the Event's message.
 Problem delete_item(
     Comparison& run, Line& line, std::optional<Mount> mount, Record record, std::string evidence) {
   auto deleting = line.kind == Kind::Mount ? delete_mount(run, line)
-                  : mount                  ? delete_write(run.pass, line, *mount, record)
+                  : mount                  ? delete_with_duty(run, line, *mount, record)
                                            : delete_and_read(run.pass, line.endpoint(), false);
   Result<Afterwards> deleted = co_await std::move(deleting);
   if (!deleted && is_unsupported(deleted.error())) {
-    line.deletes = false;  // it stays as long as its mount
+    line.keep();  // it stays as long as its mount
     co_return std::nullopt;
   }
   if (deleted && *deleted == Afterwards::Unchanged) {
@@ -158,7 +209,7 @@ Problem delete_item(
   }
   if (!deleted) {
     co_return refused_by_openbao("delete it", deleted.error())
-        .and_also({{}, "To keep it, declare it again without deletionPolicy."});
+        .and_also({{}, "To keep it, declare it again with deletionPolicy Retain."});
   }
   if (*deleted == Afterwards::Gone) {
     run.deleted.push_back(line);
@@ -191,17 +242,36 @@ bool has_moved_to_its_whole(const Owners& owners, const Mount& mount, const Line
 
 /// OpenBao needs such an item, a database's connection for one, to end the leases of its mount.
 Problem why_leases_need_it(Comparison& run, Line line, Mount mount) {
+  if (line.kind != Kind::Write || mount.path == "identity") {
+    co_return std::nullopt;
+  }
+  const auto waits = [](std::string_view after, std::string_view what) {
+    return told(
+        "DeletionWaits", "It has left the manifest, and is deleted after {}{}.", after, what);
+  };
+  for (const auto& [id, open] : run.pass.memory.revocation.duties) {
+    if (open->duty.ns == line.ns && open->duty.mount == mount.path && !open->is_carried_out()) {
+      co_return waits("the leases of ", open->duty.role);
+    }
+  }
   for (const Line& other : run.left) {
-    if (line.kind != Kind::Write || mount.path == "identity" ||
-        !is_within(other, {Kind::Mount, line.ns, mount.path})) {
+    if (!is_within(other, {Kind::Mount, line.ns, mount.path})) {
       continue;
     }
-    const auto issued = co_await find_issued(run.pass, other, mount, run.pass.wall_now());
-    if (issued || (other.kind == Kind::Mount && other.deletes)) {
-      co_return told("DeletionWaits",
-                     "It has left the manifest, and is deleted after {}{}.",
-                     issued ? "the leases of " : "",
-                     other.text());
+    if (other.kind == Kind::Mount && other.deletes) {
+      co_return waits("", other.text());
+    }
+    const auto duty = other.kind == Kind::Write ? duty_for(other, mount, {}) : std::nullopt;
+    for (const std::string& folder :
+         duty && !duty->is_of_logins() ? lease_folders(*duty, {}) : std::vector<std::string>()) {
+      bool has_leases = false;
+      const auto listed =
+          co_await run.pass.each_key(line.root() + "sys/leases/lookup/" + folder,
+                                     [&has_leases](std::string_view) { has_leases = true; });
+      CO_REFUSE_IF_ERROR(listed, "list the leases of " + other.name);
+      if (has_leases) {
+        co_return waits("the leases of ", other.name);
+      }
     }
   }
   co_return std::nullopt;
@@ -270,6 +340,15 @@ Problem remove_item(Comparison& run, Line& line) {
     contents = co_await contents_of(run.pass, line, *serving, *record);
   }
   CO_REFUSE_IF_ERROR(contents, "read it");
+  if (serving && !is_mount) {
+    const auto stripped =
+        co_await strip_entity(run, line, *serving, *contents != Contents::Replaceable);
+    CO_REFUSE_IF_ERROR(stripped, "take its rights away");
+    if (*stripped) {
+      line.keep();
+      co_return std::nullopt;
+    }
+  }
   if (*contents == Contents::Gone) {  // transit would refuse to delete it again
     run.deleted.push_back(line);
     const auto forgotten = co_await forget_item(run.pass, line, serving, *record);

@@ -40,13 +40,15 @@ Problem find_missing_config(Comparison& run, Item item) {
     co_return std::nullopt;
   }
   const auto document = co_await run.pass.schema(config.endpoint());
-  if (!document || !Endpoint(*document).readable) {
+  if (document ? !Endpoint(*document).readable : document.is(ErrorKind::NotFound)) {
     co_return std::nullopt;
   }
+  CO_REFUSE_IF_ERROR(document, "read the schema");
   const auto shown = co_await run.pass.find(config.endpoint());
+  CO_REFUSE_IF_ERROR(shown, "read " + config.name);
   const Outcome missing =
       told("Unverified", "Nobody can log in without {}. Declare it.", config.name);
-  co_return shown && shown->empty() ? std::optional(missing) : std::nullopt;
+  co_return shown->empty() ? std::optional(missing) : std::nullopt;
 }
 
 /// Compares a mount right after a request, whatever spec.drift says. Some settings reach a new one
@@ -60,6 +62,7 @@ async::Task<Outcome> complete_mount(Comparison& run, Item item, Line& line, Sett
     after = co_await look_at_mount(run, item, line, true, settings.after);
   }
   CO_REFUSE_IF_ERROR(after, "read the mounts");
+  line.not_taken = {after->differing.begin(), after->differing.end()};
   co_return after->action == MountStep::Action::Report ? after->outcome
                                                        : value_not_taken(after->differing);
 }
@@ -89,7 +92,7 @@ async::Task<Outcome> sync_policy(
                                : "no longer has this policy");
     }
     if (line.applied == item.digest &&
-        line.outcome.message.starts_with(value_not_taken(step.differing).message)) {
+        line.not_taken == std::set(step.differing.begin(), step.differing.end())) {
       co_return value_not_taken(step.differing);
     }
     const auto written = co_await run.pass.write(item.endpoint(), step.body);
@@ -103,6 +106,7 @@ async::Task<Outcome> sync_policy(
     }
   }
   line.applied = item.digest;
+  line.not_taken = {step.differing.begin(), step.differing.end()};
   if (!step.differing.empty()) {
     co_return value_not_taken(step.differing);
   }
@@ -154,8 +158,9 @@ async::Task<Outcome> sync_mount(
   if (outcome.good()) {
     line.applied = item.digest;
     line.fields = mount_fields(item);
+    line.not_taken.clear();
     const auto missing = co_await find_missing_config(run, item);
-    if (missing && !line.outcome.message.starts_with(missing->message)) {
+    if (missing && missing->good() && (!had_mount || line.outcome.reason == "InSync")) {
       run.event(item, {"WriteWarning", missing->message});
     }
     outcome = missing.value_or(outcome);
@@ -207,7 +212,7 @@ void Comparison::drift_corrected(const Place& place) const {
 
 async::Task<Outcome> sync_policy_or_mount(Comparison& run, Item item, Line& line) {
   const bool is_edited = !line.applied.empty() && line.applied != item.digest;
-  const std::string owner = run.declared.ref().key.name;
+  const std::string owner = run.name;
   const auto record = co_await read_record(run.pass, item.key());
   CO_REFUSE_IF_ERROR(record, "read its record");
   const bool was_sent = record->exists && record->owner == owner;

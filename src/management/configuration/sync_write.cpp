@@ -1,9 +1,8 @@
 // One write: it is compared, sent if it differs, and read back. Then come its aliases, the CA that
 // it has made, and its Secret.
+#include "../revocation/revocation.hpp"
 #include "decide_drift.hpp"
 #include "writes.hpp"
-
-#include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::management {
 namespace {
@@ -80,6 +79,11 @@ Effect undo_side_effects(Comparison& run, WriteView& view, WriteStep step, kube:
   co_return Done{};
 }
 
+Effect await_into(Answer request, Result<kube::Object>& answer) {
+  answer = co_await std::move(request);
+  co_return done_or_error(answer);
+}
+
 Effect send_write(Comparison& run, WriteView& view, WriteStep step) {
   Pass& pass = run.pass;
   const Record record_before = view.record;
@@ -102,7 +106,12 @@ Effect send_write(Comparison& run, WriteView& view, WriteStep step) {
   auto sending = view.traits.makes == Makes::CustomSecretId
                      ? register_secret_id(pass, view, step.body)
                      : pass.send(verb, view.item.root() + view.write_at, step.body);
-  auto answer = co_await std::move(sending);
+  Result<kube::Object> answer = kube::Object();
+  // The fields of a group or an entity take effect at once, also for tokens that are out.
+  const bool may_narrow = view.live && (view.mount != "identity" || listed_item(view.item.name));
+  const auto sent = co_await with_duty(
+      pass, may_narrow ? duty_of(run, view) : std::nullopt, await_into(std::move(sending), answer));
+  answer = sent ? std::move(answer) : sent.error();
   if (answer && kube::at(*answer, {"auth", "mfa_requirement"}).is_object()) {
     answer = make_error(ErrorKind::Invalid,
                         "an MFA enforcement covers this login, and the operator has no second "
@@ -139,6 +148,10 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   WriteStep step = decide_write(view);
   if (step.sends) {
     CO_RETURN_IF_PROBLEM(co_await why_it_waits(run, view, step.once));
+  }
+  const bool replaces = step.sends && view.record.outdated;
+  if (step.sends && is_credential(view.traits)) {
+    prepare_credential(run.pass, view, step);
   }
   if (step.sends && view.traits.makes == Makes::CustomSecretId && view.live &&
       view.record.made.empty()) {
@@ -183,6 +196,12 @@ async::Task<Outcome> sync_fields(Comparison& run, WriteView& view, Line& line) {
   if (view.record.pending) {
     CO_RETURN_IF_PROBLEM(co_await settle_answer(run.pass, view));
   }
+  if (replaces) {
+    run.event(view.item,
+              {"CredentialReplaced",
+               "Its role has lost a right, so its Secret has a new value. Programs have to read "
+               "that again."});
+  }
   WriteView now = view;
   now.line = line;
   const WriteStep after = decide_write(now);
@@ -215,6 +234,12 @@ async::Task<Outcome> sync_all_of(Comparison& run,
   const bool has_aliases =
       declared_aliases(view.item) || former_fields(view).contains(std::string(kAliasesField));
   const Outcome outcome = co_await sync_fields(run, view, line);
+  if (is_credential(view.traits) && view.record.exists) {
+    spare_own_token(run.pass, view);
+    if (outcome.reason == "Vanished" && view.is_revised()) {
+      CO_RETURN_IF_PROBLEM(co_await end_restored_credential(run, view));
+    }
+  }
   if (view.mount == "identity" && view.live && !taken) {
     line.uuid = kube::text_at(*view.live, {"id"});
   }
@@ -242,29 +267,12 @@ async::Task<Outcome> watch_write(
   Record record =
       view.record.exists ? view.record : record_after(view, {.record = record_of_manifest(view)});
   record.baseline = line.baseline;
-  // OpenBao drops the member of an external group only when it logs in at the alias's mount.
-  std::set<std::string> members;
-  read_into(members, kube::at(*view.live, {"member_entity_ids"}));
-  if (has_narrowed(before, view, outcome)) {
-    record.narrowed = format_rfc3339(run.pass.wall_now());
-    record.earlier = members;
-    run.pass.memory.issued.erase(view.item.key());
-  }
-  std::erase_if(record.earlier, [&members](const auto& id) { return !members.contains(id); });
-  if (const auto time = parse_rfc3339(record.narrowed)) {
-    const auto issued =
-        co_await find_issued(run.pass, line, {view.mount, {{"type", view.mount_type}}}, *time);
-    outcome = issued ? outcome.and_also(*issued) : outcome;
-    record.narrowed = issued ? record.narrowed : "";
-  }
-  if (!record.earlier.empty()) {
-    outcome = outcome.and_also({"LeftBehind",
-                                "It keeps the members of its former alias. Delete the group in "
-                                "OpenBao, and the operator makes it again without them."});
-  }
+  outcome =
+      co_await follow_former_rights(run, view, record, std::move(outcome), before.is_revised());
   // An item of an earlier release gets its baseline with the next write to its record.
-  if (view.record != before.record || !view.record.baseline.empty() || !record.narrowed.empty() ||
-      !record.earlier.empty()) {
+  if (view.record != before.record || !view.record.baseline.empty() ||
+      record.narrowed != view.record.narrowed || record.earlier != view.record.earlier ||
+      record.wider != view.record.wider) {
     const auto stored = co_await store_record(run.pass, view, std::move(record));
     CO_REFUSE_IF_ERROR(stored, "write its record");
   }
@@ -274,25 +282,33 @@ async::Task<Outcome> watch_write(
 }  // namespace
 
 async::Task<Outcome> sync_write(Comparison& run, Item item, Line& line) {
-  WriteView view{item, line, run.corrects, run.declared.ref().key.name};
+  WriteView view{item, line, run.corrects, run.name};
   CO_RETURN_IF_PROBLEM(co_await observe_write(run, view));
   if (view.record.pending && view.is_once()) {
     CO_RETURN_IF_PROBLEM(co_await settle_answer(run.pass, view));
   }
+  CO_RETURN_IF_PROBLEM(co_await follow_its_role(run.pass, view));
   // A manifest that chooses among a mount's SSH CAs changes the one that config/ca shows.
   if (view.mount_type != "ssh" ||
       !run.owners.declares({Kind::Write, item.ns, view.mount + "/config/issuers"})) {
     CO_RETURN_IF_PROBLEM(why_it_is_another_key(view));
   }
   for (const Line& left : run.left) {
-    const bool is_respelt = co_await has_other_spelling(run, left);
-    if (is_respelt && line.applied.empty() && folded(left.key()) == folded(item.key())) {
+    if (!line.applied.empty() || folded(left.key()) != folded(item.key())) {
+      continue;
+    }
+    const auto is_respelt = co_await has_other_spelling(run, left);
+    CO_REFUSE_IF_ERROR(is_respelt, "compare its spelling");
+    if (*is_respelt) {
       CO_RETURN_IF_PROBLEM(co_await inherit(run.pass, view, left));
     }
   }
   const auto taken = co_await claim_aliases(run, view);
   if (taken && (!view.live || listed_item(item.name))) {
     co_return *taken;
+  }
+  if (!taken) {
+    CO_RETURN_IF_PROBLEM(co_await drop_former_members(run, view, line));
   }
   // A new revision resets what has changed, as if it had left the manifest.
   if (const auto others = other_fields(view);

@@ -64,12 +64,28 @@ Answer register_secret_id(Pass& pass, const WriteView& view, kube::Object body);
 Problem end_former_credential(Pass& pass, WriteView& view);
 /// `item`: the write that has made it.
 Effect end_credential(Pass& pass, Place item, Makes kind, std::string accessor);
-/// LeftBehind while a token or lease is out that a role, user or entity got before `time`.
-Problem find_issued(Pass& pass, Line item, Mount mount, api::WallTime time);
-/// A cluster may have millions of tokens. One pass looks up so many, and the next goes on.
-inline constexpr int kMostLookups = 200;
-/// A token by its accessor, or a lease. Empty where it has ended.
-Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_token = true);
+/// Notes in the record that the token or secret ID has to be replaced, if a duty says so.
+Problem follow_its_role(Pass& pass, WriteView& view);
+/// Before the request: a secret ID gets its tag, and the record the duties that are older.
+void prepare_credential(const Pass& pass, const WriteView& view, WriteStep& step);
+/// Those duties leave its token alone.
+void spare_own_token(const Pass& pass, const WriteView& view);
+/// REQUIRES: the record is of an earlier revision than OpenBao has had since.
+Problem end_restored_credential(Comparison& run, const WriteView& view);
+
+// withdrawal/former_rights.cpp
+/// For a change at that item; nothing where it issues nothing. See duty_for().
+std::optional<Duty> duty_of(const Comparison& run, const WriteView& view);
+/// Adds what a role or group still has of its former rights, and takes on the duty for a change
+/// that somebody has undone. `record` is to be stored afterwards.
+async::Task<Outcome> follow_former_rights(
+    Comparison& run, const WriteView& view, Record& record, Outcome outcome, bool is_revised);
+/// Deletes an external group whose members would stay for ever. The comparison makes it again.
+Problem drop_former_members(Comparison& run, WriteView& view, Line& line);
+/// LeftBehind for as long as what an earlier release has left at `time` may last.
+std::optional<Outcome> why_former_tokens_are_listed(api::WallTime time,
+                                                    api::WallTime now,
+                                                    std::string_view way_out);
 
 // authorities.cpp
 /// The issuer that the item has made, or else the one that the mount issues with.

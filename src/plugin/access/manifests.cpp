@@ -27,12 +27,19 @@ ObjectKey cluster_of_manifest(const Object& manifest) {
 
 kube::json::array read_manifests(Kubectl& kubectl,
                                  const Object& cluster,
-                                 std::vector<std::string>& notes) {
+                                 std::vector<std::string>& notes,
+                                 bool is_elsewhere) {
   const auto& management = schema::kOpenBaoCluster.spec.management;
   if (!flag_at(cluster, management.enabled)) {
     return {};
   }
   std::vector<Call> calls{{{"get", full_name(kube::kOpenBaoConfigurations), "--output=json"}}};
+  if (is_elsewhere) {
+    calls.front() = {{"get",
+                      full_name(kube::kOpenBaoConfigurations),
+                      "--output=json",
+                      "--namespace=" + kube::key_of(cluster).namespace_}};
+  }
   if (at(cluster, management.access).is_object()) {
     calls.push_back(
         {{"get", full_name(kube::kOpenBaoAccesses), "--all-namespaces", "--output=json"}});
@@ -80,18 +87,23 @@ Manifests judge_manifests(const kube::json::array& objects) {
     const api::Condition ready = condition_of(object, api::condition::kReady);
     const bool observed = number_at(object, schema::kOpenBaoAccess.status.observedGeneration) >=
                           kube::number_at(object, {"metadata", "generation"});
+    Warning warning{kind + " " + kube::key_of(object).text(),
+                    ready.reason,
+                    harmless(ready.message),
+                    ready.last_transition_time,
+                    ready.status != api::ConditionStatus::True};
     if (!observed || ready.type.empty() || api::manifest_waits(ready.reason)) {
       ++all.waiting;
     } else if (ready.status == api::ConditionStatus::True) {
       ++all.ready;
+      if (ready.reason == "LeftBehind" || ready.reason == "NotRevocable") {
+        warning.since.clear();  // it was Ready before, too
+        all.lasting.push_back(std::move(warning));
+      }
     } else if (api::manifest_is_turned_away(ready.reason)) {
       ++all.turned_away;
     } else {
-      all.failing.push_back({kind + " " + kube::key_of(object).text(),
-                             ready.reason,
-                             harmless(ready.message),
-                             ready.last_transition_time,
-                             true});
+      all.failing.push_back(std::move(warning));
     }
   }
   return all;

@@ -1,4 +1,5 @@
-// The OpenBaoConfigurations and OpenBaoAccesses of a cluster, as `status` and `report` show them.
+// The OpenBaoConfigurations and OpenBaoAccesses of a cluster, as `status`, `doctor` and `report`
+// show them.
 #pragma once
 
 #include "../kubectl/kubectl.hpp"
@@ -7,15 +8,18 @@
 namespace baokeeper::plugin {
 
 /// Asks nothing about a cluster that takes no manifests. `notes` gets what could not be listed.
+/// `is_elsewhere`: the cluster may not be in the namespace that kubectl takes.
 kube::json::array read_manifests(Kubectl& kubectl,
                                  const Object& cluster,
-                                 std::vector<std::string>& notes);
+                                 std::vector<std::string>& notes,
+                                 bool is_elsewhere = false);
 
 struct Manifests {
   std::int64_t ready = 0;
   std::int64_t waiting = 0;      // they need nobody
   std::int64_t turned_away = 0;  // the cluster does not allow their namespace
   std::vector<Warning> failing;
+  std::vector<Warning> lasting;  // they are Ready, and OpenBao still has what has left them
 
   /// "3 Ready, 1 not Ready"; "" where there are none.
   std::string summary() const;

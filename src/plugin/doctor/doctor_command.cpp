@@ -1,4 +1,5 @@
 // kubectl baokeeper doctor: asks for everything at the same time; findings.hpp judges the answers.
+#include "../access/manifests.hpp"
 #include "../at_work.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
@@ -183,6 +184,11 @@ int run_doctor(World& world, const Request& request) {
       answers[3],
       "clusters",
       look_at_clusters(clusters, answers[4].ok() ? &classes : nullptr, flags, everywhere));
+  for (const auto& cluster : clusters) {
+    std::vector<std::string> notes;
+    const array manifests = read_manifests(world.kubectl, cluster.get_object(), notes, everywhere);
+    std::ranges::move(look_at_manifests(manifests, notes), std::back_inserter(all));
+  }
   world.out << findings_text(all, world.style);
   const auto broken = std::count_if(
       all.begin(), all.end(), [](const Finding& one) { return one.grade == Grade::Broken; });

@@ -213,10 +213,11 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
 View view_with_manifests(const Seen& seen) {
   constexpr std::ptrdiff_t kMostShown = 5;
   View view = view_of(seen.cluster, seen.flags);
-  const auto& failing = seen.manifests.failing;
-  view.warnings.insert(view.warnings.end(),
-                       failing.begin(),
-                       failing.begin() + std::min(kMostShown, std::ssize(failing)));
+  for (const auto* some : {&seen.manifests.failing, &seen.manifests.lasting}) {
+    view.warnings.insert(view.warnings.end(),
+                         some->begin(),
+                         some->begin() + std::min(kMostShown, std::ssize(*some)));
+  }
   view.state = seen.absence.empty() ? view.state : State::Unknown;
   return view;
 }

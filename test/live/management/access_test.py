@@ -65,6 +65,7 @@ class Accesses(LiveStory):
         snapshot = self.vault.leader_endpoint().snapshot(self.vault.token())
         self.access.remove()
         until("the token to lose its rights", lambda: first.read("db")[0] == 403, 30)
+        until("the token to end", lambda: first.server.call("GET", "auth/token/lookup-self", token=first.token)[0] == 403, 30)
         self.access.apply("shop", read=["db", "new"])
         self.access.wait_ready()
         self.assert_cut_off(first)
@@ -127,8 +128,11 @@ class Accesses(LiveStory):
         new.apply("other", read=["db"])
         new.wait_ready()
         self.assertIn(200, {one.read("db")[0] for one in others})
-        self.ask("DELETE", quota)
-        until("the tokens to end", lambda: {one.read("db")[0] for one in others} == {403}, 90)
+        self.access.wait_reason("Revoking")
+        with world.without_operator():  # the role is as declared, so only the stored duty tells the next operator
+            self.ask("DELETE", quota)
+        self.access.wait_ready()
+        self.assertEqual({one.read("db")[0] for one in others}, {403})
 
     def test_a_search_for_tokens_that_is_refused_is_reported_and_tried_again(self):
         self.begin_with_secrets()
@@ -137,7 +141,8 @@ class Accesses(LiveStory):
             for entity in self.ask("GET", "identity/entity/id?list=true")["keys"]:
                 self.ask("POST", f"identity/entity/id/{entity}", {"policies": ["no-lists"]})
             others = self.give_the_role_to_another_account()
-        until("the refusal to be reported", lambda: any("could not revoke the tokens" in one["note"] for one in self.vault.events()), 60)
+        self.access.wait_reason("RevocationFailed", 60)
+        self.assertIn("RevocationFailed", [one["reason"] for one in self.vault.events()])
         self.ask("DELETE", "sys/policies/acl/no-lists")
         until("the tokens to end", lambda: {one.read("db")[0] for one in others} == {403}, 90)
 

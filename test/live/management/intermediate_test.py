@@ -63,6 +63,10 @@ class Intermediate(SharedCluster):
         self.declare(ROOT, request, ROLE, write("issuing/intermediate/set-signed", {"certificate": signed}))
         self.assertEqual((self.chain()[0], len(self.keys("issuing/keys"))), (signed.strip(), 1))
         self.assert_rests()
+        root = self.read("pki/issuer/default")["certificate"].strip()
+        self.declare(ROOT, request, ROLE, write("issuing/intermediate/set-signed", {"certificate": f"{signed}\n{root}\n"}))
+        self.assertEqual(self.chain(), [signed.strip(), root])
+        self.assert_rests()
 
     def test_a_misspelt_field_of_the_signature_is_told(self):
         self.declare(ROOT, intermediate({"permited_dns_domains": ["example.com"]}), reason="UnknownField")

@@ -28,6 +28,7 @@ READER = {"name": "reader", "rules": 'path "secret/*" { capabilities = ["read"] 
 ADMIN = {"name": "admin", "rules": 'path "*" { capabilities = ["read", "update", "sudo"] }'}
 ROOT_CA = {"common_name": "Example Root", "key_type": "ec", "key_bits": 256}
 SSH_CA = {"generate_signing_key": True, "key_type": "ed25519"}
+REVOCATIONS = "openbao-operator-records/revocations"
 # What a test may add to, in the order in which it can be deleted.
 _FOLDERS = (
     "identity/mfa/login-enforcement", "identity/mfa/method/totp", "identity/oidc/provider", "identity/oidc/client",
@@ -134,7 +135,7 @@ class SharedCluster(Witnessed):
         found = self.configuration.get()
         items = {one["name"]: one for one in api.at(found, "status", "items", default=[])}
         self.assertEqual(api.at(items, name, "state"), state, f"{name}: {self.configuration.describe()}")
-        if state not in ("InSync", "Unverified", "LeftBehind"):
+        if state not in ("InSync", "Unverified", "LeftBehind", "NotRevocable"):
             self.assertEqual(accesses.readiness(found).get("status"), "False")
         return str(items[name].get("message", ""))
 
@@ -175,6 +176,17 @@ class SharedCluster(Witnessed):
         auth = api.at(self.call("POST", f"auth/{path}", body, token="")[1], "auth")
         return sorted(set(auth["policies"]) - {"default"}) if auth and auth["client_token"] else None
 
+    def token_from(self, path: str, **body: Any) -> str:
+        """The login has to succeed."""
+        status, answer = self.call("POST", f"auth/{path}", body, token="")
+        self.assertEqual(status, 200, answer)
+        return str(answer["auth"]["client_token"])
+
+    def works(self, token: str, namespace: str = "") -> bool:
+        status, answer = self.call("GET", f"{namespace}auth/token/lookup-self", token=token)
+        self.assertIn(status, (200, 403), answer)
+        return status == 200
+
     def raft_index(self) -> int:
         return int(self.call("GET", "sys/leader")[1]["raft_committed_index"])
 
@@ -192,6 +204,11 @@ class SharedCluster(Witnessed):
             self.assertEqual(self.server.put_back(snapshot, self.token), 204)
             self.wait("the snapshot's data to be served", lambda: self.call("GET", "cubbyhole/later")[0] == 404, 120)
         self.compare()
+
+    def settle(self) -> None:
+        """After a change that no edit has made: waits for a comparison, and for the deletions and revocations that it begins."""
+        self.compare()
+        self.configuration.wait_ready(PATIENCE_SECONDS)
 
     def password(self, secret: str, value: str = "") -> tuple[str, Json]:
         """Puts a password into a Secret. Gives it, and the dataFrom that takes it from there."""
@@ -236,6 +253,11 @@ class SharedCluster(Witnessed):
         for path in self._contents():
             if path not in contents:
                 self.call("DELETE", path)
+        notes = self.keys(REVOCATIONS)  # of what cannot be revoked; the next test may use the same paths
+        for name in notes:
+            self.call("DELETE", f"{REVOCATIONS}/{name}")
+        if notes:
+            self.vault.touch()
         for name in self._secret_names() - secrets:
             api.delete("Secret", self.namespace, name, missing_ok=True)
 

@@ -1,4 +1,4 @@
-"""A right that Git does not give, or has withdrawn, is gone or named in status. A login is the judge."""
+"""A right that Git does not give is named in status, and one that it has withdrawn is gone. Logins and tokens are the judges."""
 
 import hashlib
 import json
@@ -7,7 +7,6 @@ import uuid
 from pathlib import Path
 
 from dev.sandbox import world
-from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import NEWER_VERSION
 from dev.stage.services import postgres
 from test.live.management.oidc_provider import SigningKey
@@ -29,9 +28,8 @@ class Withdrawn(SharedCluster):
     def bobs_policies(self):
         return self.log_in("userpass/login/bob", password=self.bobs_password)
 
-    def end_all_tokens(self):
-        self.ask("POST", "sys/leases/revoke-prefix/auth/userpass/login", {"sync": True})
-        self.compare()
+    def bobs_token(self):
+        return self.token_from("userpass/login/bob", password=self.bobs_password)
 
     def test_a_field_that_is_set_by_hand_is_reported_until_it_is_named(self):
         self.declare(self.bob({"token_ttl": "1h"}))
@@ -46,24 +44,23 @@ class Withdrawn(SharedCluster):
         self.declare(self.bob({"token_ttl": "2h", "token_policies": ["admin"]}), reason="InSync")
         self.assert_rests()
 
-    def test_a_new_revision_resets_it_and_the_tokens_of_the_meantime_are_reported(self):
+    def test_a_new_revision_resets_it_and_the_tokens_of_the_meantime_end(self):
         self.declare(self.bob())
         self.ask("POST", USER, {"token_policies": "admin"})
-        self.assertEqual(self.bobs_policies(), ["admin"])
-        self.declare(self.bob(revision="2"), reason="LeftBehind")
-        self.assertIn("revoke -prefix auth/userpass/login/bob", self.assert_state(USER, "LeftBehind"))
-        self.end_all_tokens()
-        self.assertEqual((self.bobs_policies(), self.reason()), ([], "InSync"))
+        wide = self.bobs_token()
+        self.declare(self.bob(revision="2"))
+        self.assertEqual((self.works(wide), self.bobs_policies(), self.reason()), (False, [], "InSync"))
         self.assert_rests()
 
-    def test_the_tokens_of_a_change_that_a_person_undoes_are_reported(self):
+    def test_the_tokens_of_a_change_that_a_person_undoes_end(self):
         self.declare(self.bob())
         self.ask("POST", USER, {"token_policies": "admin"})
-        self.assertEqual(self.bobs_policies(), ["admin"])
+        wide = self.bobs_token()
         self.compare()
-        self.ask("POST", USER, {"token_policies": ""})
-        self.compare()
-        self.assert_state(USER, "LeftBehind")
+        with self.status_lost():
+            self.ask("POST", USER, {"token_policies": ""})
+        self.settle()
+        self.assertFalse(self.works(wide))
 
     def test_settings_of_a_policy_and_a_mount_are_watched_too(self):
         self.declare(self.bob())
@@ -89,100 +86,85 @@ class Withdrawn(SharedCluster):
         self.apply(write(ROLE))
         self.wait("the role to be deleted", lambda: self.keys("auth/approle/role") == ["ci"])
 
-    def test_tokens_of_a_narrowed_role_are_reported_and_those_of_others_are_not(self):
+    def test_tokens_of_a_narrowed_user_end_in_any_spelling_and_those_of_others_do_not(self):
         wide = self.bob({"token_policies": ["reader"]})
-        other = lambda *policies: write("auth/userpass/users/eve", {"token_policies": list(policies)}, dataFrom=self.source)
-        self.declare(wide, other("admin"))
-        self.assertEqual(self.bobs_policies(), ["reader"])
-        self.declare(self.bob({"token_policies": ["reader", "admin"]}), other(), reason="InSync")
-        self.assertEqual(self.bobs_policies(), ["admin", "reader"])
-        self.declare(wide, other(), reason="LeftBehind")
-        with self.status_lost():
-            pass
-        self.assert_state(USER, "LeftBehind")
+        other = write("auth/userpass/users/bobby", {"token_policies": ["admin"]}, dataFrom=self.source)
+        self.declare(wide, other)
+        first, bobbys = self.bobs_token(), self.token_from("userpass/login/bobby", password=self.bobs_password)
+        self.declare(self.bob({"token_policies": ["reader", "admin"], "token_ttl": "1h"}), other)
+        self.assertTrue(self.works(first), "a wider role and a shorter TTL take nothing")
+        tokens = [self.bobs_token(), self.token_from("userpass/login/BOB", password=self.bobs_password)]
+        tokens.append(self.call("POST", "auth/token/create", {"policies": ["admin"]}, tokens[0])[1]["auth"]["client_token"])
+        self.declare(wide, other)
+        self.assertEqual([self.works(one) for one in [*tokens, bobbys]], [False, False, False, True])
         self.assert_rests()
-        self.end_all_tokens()
-        self.assertEqual(self.reason(), "InSync")
 
     def test_another_letter_case_is_the_same_item(self):
         self.declare(self.bob({"token_policies": ["admin"]}), write(GROUP, {"policies": ["admin"]}))
-        self.assertEqual(self.bobs_policies(), ["admin"])
-        self.declare(self.bob(), write(GROUP, {"policies": ["admin"]}), reason="LeftBehind")
+        wide = self.bobs_token()
         user, group = USER.replace("bob", "Bob"), GROUP.replace("admins", "Admins")
         self.declare({**self.bob(), "path": user}, write(group))
-        self.assertIn("Tokens", self.assert_state(user, "LeftBehind"))
+        self.assertEqual((self.works(wide), self.bobs_policies()), (False, []))
         self.assertFalse(self.read(group)["policies"])
 
-    def test_tokens_of_a_deleted_user_are_reported(self):
-        self.declare(self.bob({"token_policies": ["admin"]}, **DELETE))
-        self.assertEqual(self.bobs_policies(), ["admin"])
-        self.declare(reason="DeletionWaits")
-        waiting = self.configuration.get()["status"]
-        self.configuration.wait_reason("LeftBehind")
-        with world.without_operator():  # as if it had ended between the deletion and its status
-            status = api.path("OpenBaoConfiguration", self.namespace, self.configuration.name, "status")
-            api.must("PATCH", status, {"status": {**waiting, "deleted": None}}, api.MERGE_PATCH)
-        self.compare()
-        self.assertIsNone(self.bobs_policies())
-        self.assertIn("Tokens", self.assert_state(USER, "LeftBehind"))
-        self.end_all_tokens()
-        self.assertEqual(self.reason(), "InSync")
-
-    def test_the_printed_command_ends_the_tokens_of_a_namespace(self):
-        user = self.bob({"token_policies": ["admin"]})
+    def test_the_tokens_of_a_namespace_end(self):
+        user, role = self.bob({"token_policies": ["admin"]}), write(ROLE, {"token_policies": ["admin"]})
+        self.use("auth/approle")
         self.ask("POST", "sys/namespaces/team", {})
         self.addCleanup(self.call, "DELETE", "sys/namespaces/team")
-        self.declare(user, namespace="team")
-        self.assertEqual(self.call("POST", "team/auth/userpass/login/bob", {"password": self.bobs_password}, "")[0], 200)
-        self.declare(self.bob(), namespace="team", reason="LeftBehind")
-        self.assertIn("revoke -namespace=team -prefix auth/userpass/login/bob,", self.assert_state(USER, "LeftBehind"))
-        self.ask("POST", "team/sys/leases/revoke-prefix/auth/userpass/login/bob", {"sync": True})
-        self.compare()
-        self.assertEqual(self.reason(), "InSync")
+        self.declare(user, role, namespace="team")
+        ids = {"role_id": self.read(f"team/{ROLE}/role-id")["role_id"], "secret_id": self.ask("POST", f"team/{ROLE}/secret-id", {})["secret_id"]}
+        logins = {"userpass/login/bob": {"password": self.bobs_password}, "approle/login": ids}
+        tokens = [self.call("POST", f"team/auth/{path}", body, "")[1]["auth"]["client_token"] for path, body in logins.items()]
+        self.assertEqual([self.works(one, "team/") for one in tokens], [True, True])
+        self.declare(self.bob(), write(ROLE), namespace="team")
+        self.assertEqual([self.works(one, "team/") for one in tokens], [False, False])
 
-    def test_a_longer_deny_list_narrows(self):
-        role = lambda *denied: write("auth/token/roles/ci", {"disallowed_policies": list(denied)})
-        self.declare(role("reader"))
-        self.ask("POST", "auth/token/create/ci", {"policies": ["admin"]})
-        self.declare(role(), reason="InSync")
-        self.declare(role("reader", "admin"), reason="LeftBehind")
+    def of_token_role(self, *policies):
+        return self.call("POST", "auth/token/create/ci", {"policies": list(policies)})[1]["auth"]["client_token"]
 
-    def test_the_first_entry_of_a_list_that_allowed_all_narrows(self):
-        self.declare(write("auth/token/roles/open"))
-        self.ask("POST", "auth/token/create/open", {"policies": ["admin"]})
-        self.declare(write("auth/token/roles/open", {"allowed_policies": ["default"]}), reason="LeftBehind")
+    def test_a_token_role_ends_only_the_tokens_that_it_would_refuse(self):
+        role = lambda **lists: write("auth/token/roles/ci", lists)
+        self.declare(role())
+        tokens = [self.of_token_role(name) for name in ("admin", "reader", "team-a")]
+        self.declare(role(disallowed_policies=["admin"]))
+        self.assertEqual([self.works(one) for one in tokens], [False, True, True])
+        self.declare(role(allowed_policies_glob=["team-*"]))
+        self.assertEqual([self.works(one) for one in tokens], [False, False, True])
+        self.declare()
+        self.assertEqual((self.works(tokens[2]), self.keys("auth/token/roles")), (False, []))
 
-    def test_tokens_of_an_entity_that_has_lost_its_alias_are_reported(self):
+    def test_tokens_of_an_entity_that_has_lost_its_alias_end(self):
         user, path = self.bob(), "identity/entity/name/oncall"
         oncall = lambda name, *policies: write(path, {"policies": list(policies)}, aliases=[{"mount": "auth/userpass", "name": name}])
         self.declare(user, oncall("bob", "admin", "reader"))
-        self.assertIsNotNone(self.bobs_policies())
-        self.declare(user, oncall("bob", "admin"), reason="InSync")
-        self.declare(user, oncall("eve", "admin"), reason="LeftBehind")
-        self.assert_state(path, "LeftBehind")
-        self.declare(user, {**oncall("eve", "admin"), "path": f"{path}-renamed"}, reason="LeftBehind")
-        self.assertIn("Tokens", self.assert_state(f"{path}-renamed", "LeftBehind"))
-        self.end_all_tokens()
-        self.assertEqual(self.reason(), "InSync")
+        token = self.bobs_token()
+        self.declare(user, oncall("bob", "admin"))
+        self.assertTrue(self.works(token))
+        self.declare(user, oncall("eve", "admin"))
+        self.assertEqual((self.works(token), self.bobs_policies(), self.reason()), (False, [], "InSync"))
 
-    def test_members_of_a_former_alias_are_reported(self):
+    def test_members_of_a_former_alias_lose_the_group(self):
         key = SigningKey(Path(self.enterContext(tempfile.TemporaryDirectory())))
         self.use("auth/jwt", "auth/next=jwt")
         self.policies = [ADMIN]
         role = {"role_type": "jwt", "user_claim": "sub", "groups_claim": "groups", "bound_audiences": ["openbao"]}
-        login = [write("auth/jwt/config", {"jwt_validation_pubkeys": [key.public_pem()]}), write("auth/jwt/role/people", role)]
-        group = lambda mount: write(GROUP, {"type": "external", "policies": ["admin"]}, aliases=[{"mount": mount, "name": "Admins"}])
-        policies = lambda *groups: self.log_in("jwt/login", role="people", jwt=key.token(sub="eve", aud="openbao", groups=list(groups)))
-        self.declare(*login, group("auth/jwt"))
-        self.assertEqual(policies("Admins"), ["admin"])
-        self.declare(*login, group("auth/next"), reason="LeftBehind")
-        self.assertEqual(policies(), ["admin"])
-        self.declare(*login, {**group("auth/next"), "path": f"{GROUP}-renamed"}, reason="LeftBehind")
-        self.assertIn("members", self.assert_state(f"{GROUP}-renamed", "LeftBehind"))
+        parent = write(f"{GROUP}-all", {"member_group_ids": [f"${{id:{GROUP}}}"]})
+        others = [write("auth/jwt/config", {"jwt_validation_pubkeys": [key.public_pem()]}), write("auth/jwt/role/people", role), parent]
+        group = lambda mount, name: write(GROUP, {"type": "external", "policies": ["admin"]}, aliases=[{"mount": mount, "name": name}])
+        log_in = lambda *groups: self.token_from("jwt/login", role="people", jwt=key.token(sub="eve", aud="openbao", groups=list(groups)))
+        is_admin = lambda token: self.call("GET", "sys/mounts", token=token)[0] == 200
+        self.declare(*others, group("auth/jwt", "Admins"))
+        first = log_in("Admins")
+        self.assertTrue(is_admin(first))
+        self.declare(*others, group("auth/jwt", "Root"))
+        second = log_in("Root")
+        self.assertEqual([is_admin(first), is_admin(second)], [False, True])
+        self.declare(*others, group("auth/next", "Root"))
+        self.assertEqual([is_admin(second), is_admin(log_in("Root"))], [False, False])
+        self.settle()
+        self.assertEqual(self.read(parent["path"])["member_group_ids"], [self.read(GROUP)["id"]])
         self.assert_rests()
-        self.ask("DELETE", f"{GROUP}-renamed")
-        self.compare()
-        self.assertEqual((policies(), self.reason()), ([], "InSync"))
 
     def test_a_group_that_is_renamed_by_hand_gets_its_name_back(self):
         self.taken_over_group()
@@ -192,7 +174,7 @@ class Withdrawn(SharedCluster):
         self.assertEqual((self.keys("identity/group/name"), self.read(GROUP)["id"]), (["admins"], own))
         self.assertFalse(self.read(GROUP)["member_entity_ids"])
 
-    def test_a_renamed_group_is_reported_if_another_has_its_name_or_it_leaves(self):
+    def test_a_renamed_group_is_reported_if_another_has_its_name_and_deleted_when_it_leaves(self):
         self.declare(write(GROUP))
         with world.without_operator():
             self.ask("POST", f"identity/group/id/{self.read(GROUP)['id']}", {"name": "unwatched"})
@@ -200,72 +182,30 @@ class Withdrawn(SharedCluster):
         self.compare()
         self.compare()
         self.assertIn("unwatched", self.assert_state(GROUP, "UndeclaredChange"))
-        self.declare(reason="LeftBehind")
         self.ask("DELETE", GROUP)
-        self.compare()
-        self.assertIn("unwatched", self.assert_state(GROUP, "LeftBehind"))
-        self.ask("DELETE", "identity/group/name/unwatched")
-        self.compare()
-        self.assertEqual(self.reason(), "InSync")
+        with world.without_operator():
+            self.apply()
+        self.configuration.wait_ready()
+        self.assertEqual((self.keys("identity/group/name"), self.reason()), ([], "InSync"))
 
-    def gone_events(self):
-        told = lambda event: event["reason"] == "LeftBehind" and f"{self.configuration.name} is deleted" in event["note"]
-        return [event["note"] for event in api.items("Event", self.namespace) if told(event)]
-
-    def test_what_a_restore_brings_back_of_a_deleted_object_is_told(self):
-        self.declare(write(GROUP, **DELETE))
-        snapshot = self.server.snapshot(self.token)
-        self.configuration.remove()
-        deleted, self.configuration = self.configuration, accesses.Configuration(self.vault, "other")
-        self.declare()
-        self.restore(snapshot)
-        self.configuration = deleted
-        self.assertIn(GROUP, "".join(self.wait("the cluster's Event", self.gone_events)))
-        self.declare(reason="LeftBehind")
-        self.assert_state(GROUP, "LeftBehind")
-
-    def test_leases_of_a_narrowed_role_are_reported_and_keep_their_connection(self):
+    def test_leases_of_a_narrowed_or_deleted_role_end_before_their_connection(self):
         mount, password = f"db-{uuid.uuid4().hex[:6]}", uuid.uuid4().hex
         self.use(f"{mount}=database")
         self.enterContext(postgres.running(password))
         connection = {"plugin_name": "postgresql-database-plugin", "connection_url": postgres.CONNECTION_URL, "username": postgres.USER}
         config = write(f"{mount}/config/pg", {**connection, "allowed_roles": "*"}, dataFrom=self.password("pg", password)[1], **DELETE)
-        role = lambda more: write(f"{mount}/roles/a", {"db_name": "pg", "creation_statements": f'CREATE ROLE "{{{{name}}}}" {more};'}, **DELETE)
-        self.declare(config, role("CREATEDB"))
+        create = 'CREATE ROLE "{{name}}"'
+        role = lambda statements, **more: write(f"{mount}/roles/a", {"db_name": "pg", "creation_statements": statements, **more})
+        leases = lambda: self.keys(f"sys/leases/lookup/{mount}/creds/a")
+        self.declare(config, role(f"{create} CREATEDB;"))
         self.read(f"{mount}/creds/a")
-        self.declare(config, role(""), reason="LeftBehind")
-        self.apply()
-        self.wait_event("ItemDeleted", "roles/a")
-        self.compare()
-        self.assertIn("the leases of", self.assert_state(config["path"], "DeletionWaits"))
-        self.ask("POST", f"sys/leases/revoke-prefix/{mount}/creds/a", {"sync": True})
-        self.compare()
-        self.assert_state(config["path"], "SnapshotImpossible")
-
-    def test_an_administrator_who_leaves_the_manifest_is_listed_while_he_can_log_in(self):
-        self.declare(self.bob({"token_policies": ["admin"]}))
-        self.declare(reason="LeftBehind")
-        self.wait_event("LeftBehind", USER)
-        with self.status_lost():
-            pass
-        self.assert_state(USER, "LeftBehind")
-        self.assert_rests()
-        snapshot = self.server.snapshot(self.token)
-        self.ask("DELETE", USER)
-        self.compare()
-        self.assertEqual(self.reason(), "InSync")
-        self.restore(snapshot)
-        self.assert_state(USER, "LeftBehind")
-        self.assertEqual(self.bobs_policies(), ["admin"])
-
-    def test_what_leaves_while_the_object_is_gone_is_listed_and_what_says_retain_is_not(self):
-        self.declare(self.bob(), write(GROUP, deletionPolicy="Retain"))
-        with self.status_lost(writes=[]):
-            pass
-        self.assert_state(USER, "LeftBehind")
-        self.assertEqual(self.configuration.item(GROUP), {})
-        self.configuration.remove()
-        self.wait("the cluster's Event", self.gone_events)
+        self.declare(config, role(f'{create} CREATEDB; ALTER ROLE "{{{{name}}}}" LOGIN;', default_ttl="10m"))
+        self.assertEqual(len(leases()), 1, "one more statement and another TTL take nothing")
+        self.declare(config, role(f"{create};"))
+        self.assertEqual(leases(), [])
+        self.read(f"{mount}/creds/a")
+        self.declare(reason="SnapshotImpossible")
+        self.assertEqual((leases(), self.keys(f"{mount}/roles")), ([], []))
 
     def taken_over_group(self):
         member = self.ask("POST", "identity/entity/name/eve", {})["id"]
@@ -282,8 +222,8 @@ class Withdrawn(SharedCluster):
 
     def test_a_member_leaves_when_the_object_is_pruned_and_applied_without_him(self):
         self.taken_over_group()
-        self.configuration.remove()
-        self.declare(write(GROUP))
+        with self.status_lost(writes=[write(GROUP)]):
+            pass
         self.assertFalse(self.read(GROUP)["member_entity_ids"])
 
     def test_an_auth_method_without_its_config_is_told(self):
@@ -318,13 +258,9 @@ class Withdrawn(SharedCluster):
         with world.without_operator():
             self.ask("POST", f"{RECORDS}/{name}", earlier)
             self.ask("POST", f"{USER}/password", {"password": "his own"})
-        self.compare()
-        self.assert_rests()
-        self.assertEqual(self.records()[name], earlier)
-        # The next record that is written gives all the others the key.
-        accesses.Configuration(self.vault, "other").apply(writes=[write(GROUP)])
         self.wait("the record to get the key", lambda: plain not in str(self.records()))
         self.compare()
+        self.assert_rests()
         self.assertEqual(self.log_in("userpass/login/bob", password="his own"), [])
         self.bobs_password, _ = self.password("bob")
         self.compare()

@@ -133,6 +133,20 @@ LogicalWrite plan_auth(const Storage& storage,
   return {.status = 204, .error = {}, .stored = data};
 }
 
+/// A story makes a token by writing what a lookup shows to auth/token/accessors/ACCESSOR.
+LogicalWrite plan_accessor_request(const Storage& storage,
+                                   Index applied,
+                                   std::string_view path,
+                                   const json::object& data) {
+  std::string entry = "auth/token/accessors/" + text(data, "accessor");
+  if (path.ends_with("/revoke-accessor")) {
+    return {.path = std::move(entry)};
+  }
+  const auto token = storage.get(entry, applied);
+  return token && token->is_object() ? LogicalWrite{.answer = token->get_object()}
+                                     : refuse(400, "invalid accessor");
+}
+
 /// As OpenBao matches policy paths: "+" is one segment, "*" at the end any rest.
 bool path_fits(std::string_view pattern, std::string_view path) {
   while (!pattern.empty()) {
@@ -185,6 +199,9 @@ LogicalWrite plan_write(const Storage& storage,
                         const json::object& data) {
   if (path == kAutopilotConfiguration) {
     return plan_autopilot(storage, applied, data);
+  }
+  if (path == "auth/token/lookup-accessor" || path == "auth/token/revoke-accessor") {
+    return plan_accessor_request(storage, applied, path, data);
   }
   if (auto planned = plan_engine_write(storage, applied, path, data)) {
     return std::move(*planned);

@@ -2502,10 +2502,12 @@ struct ItemStatus : Block {
   List fields;
   Text revision;
   List reported;
+  List notTaken;
   Block baseline;
   Text uuid;
   Text made;
   Text deletionPolicy;
+  Flag grantsAccess;
   Text leftAt;
   Text snapshotRequestedAt;
 };

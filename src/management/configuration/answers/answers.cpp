@@ -33,6 +33,9 @@ std::optional<HeldAnswer> answer_in(const KeptSecret& secret,
                                     const Mark& own) {
   std::optional<HeldAnswer> found;
   for (const std::string& key : answer_keys(view)) {
+    if (view.record.outdated && secret.mark(key).made == view.record.replaced) {
+      continue;  // a replacement has the revision of the one before it
+    }
     if (const Mark mark = secret.mark(key); mark.by == own.by && mark.revision == own.revision &&
                                             !secret.value(key).empty() &&
                                             (mark.made.empty() || mark.made != view.record.ended)) {
@@ -128,7 +131,7 @@ Problem prepare_answer(Pass& pass, const WriteView& view) {
     co_return secret_not_read(secret_name(view), secret.error());
   }
   const Mark mark = mark_for(pass, view, std::string(view.revision()), {});
-  if (answer_in(*secret, view, mark)) {
+  if (!view.record.outdated && answer_in(*secret, view, mark)) {
     co_return told(
         "Vanished",
         "Secret {} has an answer to this request, and OpenBao has no record of it, as after a "
@@ -199,7 +202,7 @@ Problem settle_answer(Pass& pass, WriteView& view) {
     co_return std::nullopt;
   }
   WriteView after = view;
-  after.record.pending = false;
+  after.record.pending = after.record.outdated = false;
   after.record.made = held->made;
   for (const auto& [key, value] : held->values) {
     after.record.delivered[std::string(key)] = view.hash_of(key, value);

@@ -40,8 +40,11 @@ std::string signed_chain(const kube::Object& answer);
 /// The request that gives an issuer another name, and leaves all else as `shown` has it.
 kube::Object renamed_issuer(kube::Object shown, std::string_view name);
 
-/// What an import has in pem_bundle or certificate.
+/// pem_bundle or certificate, and what an import has there.
+std::string_view imported_field(const WriteView& view);
 std::string_view imported_text(const WriteView& view);
+/// Whether `list` has an issuer for each of its certificates.
+bool has_whole_chain(const WriteView& view, const kube::Object& list);
 bool brings_key(const WriteView& view);
 /// The issuer in `list` that has the first certificate of an import; empty where there is none.
 std::string imported_issuer(const WriteView& view, const kube::Object& list);

@@ -127,6 +127,9 @@ Effect read_imported_issuer(Pass& pass, WriteView& view) {
     auto shown = co_await pass.read(fmt::format("{}/issuer/{}", mount, id));
     CO_RETURN_IF_ERROR(shown);
     view.live = view.fields;
+    if (!has_whole_chain(view, *issuers)) {
+      (*view.live)[imported_field(view)] = kube::at(*shown, {"certificate"});
+    }
     view.live->insert(shown->begin(), shown->end());
   }
   co_return Done{};
@@ -254,11 +257,17 @@ Problem check_imported_issuer(Comparison& run, const WriteView& view, bool is_ne
   if (brings_key(view)) {
     co_return why_it_cannot_issue(*view.live, run.pass.wall_now());
   }
-  const auto former = co_await run.pass.read(view.item.root() + view.mount + "/issuer/default");
+  const std::string mount = view.item.root() + view.mount;
+  const auto issuers = co_await run.pass.list_details(mount + "/issuers");
+  CO_REFUSE_IF_ERROR(issuers, "list the issuers");
+  if (issuer_named(*issuers, "default").empty()) {
+    co_return std::nullopt;
+  }
+  const auto former = co_await run.pass.read(mount + "/issuer/default");
+  CO_REFUSE_IF_ERROR(former, "read the default issuer");
   const bool is_edit =
       !view.line.applied.empty() && (is_new || view.line.applied != view.item.digest);
-  // A mount answers 500 where it has no default.
-  if (!former || !takes_place_of(*view.live, *former, is_edit) ||
+  if (!takes_place_of(*view.live, *former, is_edit) ||
       run.owners.declares({Kind::Write, view.item.ns, view.mount + "/config/issuers"})) {
     co_return std::nullopt;
   }

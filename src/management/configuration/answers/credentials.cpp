@@ -1,22 +1,11 @@
-// Secret IDs, tokens and leases. The record has the accessor of each that a manifest has made. All
-// keep the rights with which they were issued, so the operator looks for those that are still out.
+// Secret IDs and tokens that a manifest has made. The record has the accessor of each. They keep
+// the rights with which they were issued, so they are replaced when their role loses one.
 #include "../../decide_values.hpp"
+#include "../../revocation/revocation.hpp"
 #include "../writes.hpp"
-
-#include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::management {
 namespace {
-
-/// Each auth method has its own key for the role or user in a token's metadata.
-bool is_token_of(const kube::Object& token, std::string_view mount, std::string_view name) {
-  const auto is_name = [name](const auto& one) {
-    return folded(meaning_of(one.value())) == folded(meaning_of(kube::json::string(name)));
-  };
-  return kube::text_at(token, {"path"}).starts_with(fmt::format("{}/", mount)) &&
-         (name.empty() || kube::text_at(token, {"role"}) == name ||
-          std::ranges::any_of(kube::object_at(token, {"meta"}), is_name));
-}
 
 /// The role's path, with its namespace.
 std::string role_of(const Place& item) {
@@ -31,71 +20,134 @@ async::Task<Result<bool>> has_credential(Pass& pass, Place item, Makes kind, std
     CO_RETURN_IF_ERROR(token);
     co_return !token->empty();
   }
-  const auto accessors = co_await pass.list(role_of(item) + "/secret-id");
-  if (accessors.is(ErrorKind::Invalid)) {
-    co_return false;  // there is no such role
+  const auto role = co_await pass.find(role_of(item));
+  CO_RETURN_IF_ERROR(role);
+  bool found = false;
+  if (!role->empty() && accessor.empty()) {
+    const auto listed = co_await pass.each_key(role_of(item) + "/secret-id",
+                                               [&found](std::string_view) { found = true; });
+    CO_RETURN_IF_ERROR(listed);
+  } else if (!role->empty()) {
+    kube::Object body{{"secret_id_accessor", accessor}};
+    const auto shown =
+        co_await pass.look_up(role_of(item) + "/secret-id-accessor/lookup", std::move(body));
+    if (!shown && !shown.is(ErrorKind::NotFound)) {
+      co_return shown.error();
+    }
+    found = shown && !kube::object_at(*shown, {"data"}).empty();
   }
-  CO_RETURN_IF_ERROR(accessors);
-  co_return accessor.empty() ? !accessors->empty() : std::ranges::count(*accessors, accessor) > 0;
+  co_return found;
 }
 
-}  // namespace
+/// The duties that may concern what this item makes.
+OpenDuties duties_beside(const Pass& pass, const WriteView& view) {
+  OpenDuties duties = pass.memory.revocation.duties;
+  std::erase_if(duties, [&view](const auto& one) {
+    const Duty& duty = one.second->duty;
+    return !one.second->loss || duty.ns != view.item.ns ||
+           (duty.mount != view.mount && duty.mount != "identity");
+  });
+  return duties;
+}
 
-Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_token) {
-  kube::Object body{{is_token ? "accessor" : "lease_id", id}};
-  const auto answer = co_await pass.look_up(
-      root + (is_token ? "auth/token/lookup-accessor" : "sys/leases/lookup"), std::move(body));
-  if (!answer &&
-      (pass.stopped || (!answer.is(ErrorKind::Forbidden) && !answer.is(ErrorKind::Invalid)))) {
+/// Empty where it has ended. A batch token has no accessor, so only its Secret knows it.
+Answer look_up_own_token(Pass& pass, const WriteView& view) {
+  if (!view.record.made.empty()) {
+    co_return co_await look_up_issued(pass, view.item.root(), view.record.made);
+  }
+  const std::string name(text_at(view.item.written, schema::kDeclaredWrite.toSecret.name));
+  const auto secret = co_await read_kept_secret(pass, name);
+  CO_RETURN_IF_ERROR(secret);
+  if (secret->value("client_token").empty()) {
+    co_return kube::Object();
+  }
+  kube::Object body{{"token", secret->value("client_token")}};
+  const auto answer =
+      co_await pass.look_up(view.item.root() + "auth/token/lookup", std::move(body));
+  if (!answer && (pass.stopped || !answer.is(ErrorKind::Forbidden))) {
     co_return answer.error();
   }
   co_return answer ? kube::object_at(*answer, {"data"}) : kube::Object();
 }
 
-Problem find_issued(Pass& pass, Line item, Mount mount, api::WallTime time) {
-  const bool is_entity = item.name.starts_with("identity/entity/");
-  const bool is_token = is_entity || mount.path.starts_with("auth/");
-  const std::string whole = item.kind == Kind::Write ? whole_of(mount, item.name) : "";
-  const std::string path = whole.empty() ? item.name : whole;
-  if (item.kind != Kind::Write ||
-      !is_at(
-          mount, path, "*", "role/+ roles/+ cel/role/+ users/+ groups/+ certs/+ entity/name/*")) {
+/// `token`: empty for a secret ID.
+bool outdates(const Duty& duty,
+              const Loss& loss,
+              const WriteView& view,
+              const kube::Object& token) {
+  if (view.traits.makes == Makes::SecretId) {
+    return duty.secret_id.empty() && folded(duty.root() + duty.role) == folded(role_of(view.item));
+  }
+  // The token of an AppRole role follows the secret ID that it came from.
+  const bool follows = duty.mount_type == "approle" && duty.secret_id.empty();
+  return !token.empty() && (follows ? has_issued(duty, token) : is_too_wide(duty, loss, token));
+}
+
+}  // namespace
+
+Problem follow_its_role(Pass& pass, WriteView& view) {
+  OpenDuties duties = duties_beside(pass, view);
+  std::erase_if(duties,
+                [&view](const auto& one) { return view.record.spared.contains(one.first); });
+  const bool is_token = view.traits.makes == Makes::Token;
+  if (duties.empty() || !view.record.exists || view.record.pending || view.record.outdated ||
+      (!is_token && view.traits.makes != Makes::SecretId) || answer_keys(view).empty()) {
     co_return std::nullopt;
   }
-  // No token says which groups of a directory gave it its policies.
-  const std::string name =
-      is_at(mount, path, "*", "groups/+") ? "" : path.substr(path.rfind('/') + 1);
-  const std::string folder = is_token ? "" : fmt::format("{}/creds/{}/", mount.path, name);
-  auto& [listed_for, open] = pass.memory.issued[item.key()];
-  time = std::chrono::floor<std::chrono::seconds>(time);
-  if (listed_for != time) {
-    auto all = co_await pass.list(
-        item.root() + (is_token ? "auth/token/accessors" : "sys/leases/lookup/" + folder));
-    CO_REFUSE_IF_ERROR(all, "list what it has issued");
-    open = std::move(all).value();
-    listed_for = time;
+  Result<kube::Object> token = kube::Object();
+  if (is_token) {
+    token = co_await look_up_own_token(pass, view);
   }
-  for (int count = 0; !open.empty(); open.pop_back()) {
-    if (++count > kMostLookups) {
-      co_return told("LeftBehind",
-                     "The operator still looks for tokens or leases with its former rights.");
-    }
-    const auto one = co_await look_up_issued(pass, item.root(), folder + open.back(), is_token);
-    CO_REFUSE_IF_ERROR(one, "look up what it has issued");
-    const auto issued = parse_rfc3339(kube::text_at(*one, {"issue_time"}));
-    const bool is_own = is_entity ? kube::at(*one, {"entity_id"}) == kube::json::value(item.uuid)
-                                  : !is_token || is_token_of(*one, mount.path, name);
-    if (issued && *issued < time + std::chrono::seconds{1} && is_own) {
-      co_return told("LeftBehind",
-                     "{} from before {} still have its former rights. Let them expire, or run bao "
-                     "lease revoke{} -prefix {}, which also ends all others from that path.",
-                     is_token ? "Tokens" : "Leases",
-                     format_rfc3339(time),
-                     item.ns.empty() ? "" : " -namespace=" + item.ns,
-                     is_token ? kube::text_at(*one, {"path"}) : folder);
+  CO_REFUSE_IF_ERROR(token, "look its token up");
+  Record record = view.record;
+  record.outdated = std::ranges::any_of(duties, [&](const auto& one) {
+    return outdates(one.second->duty, one.second->loss.value_or(Loss()), view, *token);
+  });
+  const auto stored = co_await store_record(pass, view, std::move(record));
+  CO_REFUSE_IF_ERROR(stored, "write its record");
+  co_return std::nullopt;
+}
+
+void prepare_credential(const Pass& pass, const WriteView& view, WriteStep& step) {
+  step.record.spared.clear();
+  for (const auto& [id, open] : duties_beside(pass, view)) {
+    step.record.spared.insert(id);
+  }
+  if (view.traits.makes == Makes::Token) {
+    return;
+  }
+  // OpenBao also takes other forms than JSON. Such a secret ID gets no tag.
+  const std::string_view given = kube::text_at(step.body, {"metadata"});
+  kube::json::value metadata = kube::parse_or_null(given.empty() ? "{}" : given);
+  step.record.tagged = metadata.is_object() && !kube::at(step.body, {"metadata"}).is_structured();
+  if (step.record.tagged) {
+    metadata.get_object()[kSecretIdTag] = tag_of(view.item);
+    step.body["metadata"] = kube::json::serialize(metadata);
+  }
+}
+
+void spare_own_token(const Pass& pass, const WriteView& view) {
+  for (const auto& [id, open] : duties_beside(pass, view)) {
+    if (view.traits.makes == Makes::Token && !view.record.made.empty() &&
+        view.record.spared.contains(id)) {
+      open->spared.insert(view.record.made);
     }
   }
-  pass.memory.issued.erase(item.key());
+}
+
+Problem end_restored_credential(Comparison& run, const WriteView& view) {
+  for (const std::string& accessor : {view.record.made, view.record.replaced}) {
+    if (!accessor.empty()) {
+      const auto ended = co_await end_credential(run.pass, view.item, view.traits.makes, accessor);
+      CO_REFUSE_IF_ERROR(ended,
+                         "end the one of an earlier revision, which a restore has brought back");
+    }
+  }
+  if (view.live) {
+    run.event(view.item,
+              {"DriftCorrected",
+               "A restore had brought back the one of an earlier revision. It is ended again."});
+  }
   co_return std::nullopt;
 }
 

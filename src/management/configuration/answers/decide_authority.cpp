@@ -181,9 +181,27 @@ std::string serial_of(const kube::Object& issuer) {
   return serial;
 }
 
+std::string_view imported_field(const WriteView& view) {
+  return view.fields.contains("pem_bundle") ? "pem_bundle" : "certificate";
+}
+
 std::string_view imported_text(const WriteView& view) {
-  return kube::text_at(view.fields,
-                       {view.fields.contains("pem_bundle") ? "pem_bundle" : "certificate"});
+  return kube::text_at(view.fields, {imported_field(view)});
+}
+
+bool has_whole_chain(const WriteView& view, const kube::Object& list) {
+  constexpr std::string_view kBegin = "-----BEGIN CERTIFICATE-----";
+  const std::string_view text = imported_text(view);
+  for (auto at = text.find(kBegin); at != std::string_view::npos; at = text.find(kBegin, at + 1)) {
+    std::string serial = serial_of({{"certificate", text.substr(at)}});
+    std::ranges::replace(serial, '-', ':');
+    if (std::ranges::none_of(words_of(kube::at(list, {"keys"})), [&](const std::string& id) {
+          return kube::text_at(list, {"key_info", id, "serial_number"}) == serial;
+        })) {
+      return false;
+    }
+  }
+  return true;
 }
 
 bool brings_key(const WriteView& view) {

@@ -1,6 +1,7 @@
 // Gives a group or an entity the aliases that its item declares, and reads them back. An alias says
 // who somebody is, and whoever has it may be disabled or have an MFA key. So it is never taken from
 // a group or entity that no manifest has had.
+#include "../../revocation/revocation.hpp"
 #include "../writes.hpp"
 
 namespace baokeeper::management {
@@ -122,8 +123,9 @@ Problem sync_aliases(Comparison& run, WriteView& view, Line& line, bool existed)
     co_return drifted("has other aliases");
   }
   for (const AliasRequest& request : requests) {
-    auto sending =
-        request.body ? run.pass.write(request.path, *request.body) : run.pass.remove(request.path);
+    auto sending = request.body
+                       ? run.pass.write(request.path, *request.body)
+                       : with_duty(run.pass, duty_of(run, view), run.pass.remove(request.path));
     auto done = co_await std::move(sending);
     CO_REFUSE_IF_ERROR(done, request.body ? "write its alias" : "delete an alias");
     done = co_await read_live(run.pass, view);

@@ -110,6 +110,8 @@ class Owners {
   const std::set<std::string>& aliases_as_items() const { return alias_items_; }
   /// Those in the status of all configurations.
   const std::vector<Line>& lines() const { return lines_; }
+  /// The declared fields of each write.
+  const std::map<Place, kube::Object>& writes() const { return data_; }
   /// A write that grants this policy; null where there is none.
   const Claim* user_of_policy(const Place& policy) const;
   /// ItemDeclaredTwice unless `claim` is the first to the item and to each of its aliases.

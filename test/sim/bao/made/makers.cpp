@@ -109,6 +109,12 @@ std::optional<LogicalWrite> plan_maker_write(const MountCall& call, const json::
     return LogicalWrite{.status = 404, .error = "role does not exist"};
   }
   LogicalWrite write;
+  if (call.rest.ends_with("/lookup")) {
+    const std::string accessor = member_of(data, "secret_id_accessor");
+    return call.storage.get(path_in(call, role + "/secret-id/" + accessor), call.applied)
+               ? LogicalWrite{.answer = {{"secret_id_accessor", accessor}}}
+               : LogicalWrite{.status = 404, .error = "failed to find accessor entry"};
+  }
   if (call.rest.ends_with("/destroy")) {
     write.path = path_in(call, role + "/secret-id/" + member_of(data, "secret_id_accessor"));
     return write;

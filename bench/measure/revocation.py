@@ -1,0 +1,145 @@
+"""revocation: one edit narrows 200 roles in a cluster with many tokens, with three real servers in the sandbox.
+
+As a program it plays that once, and prints the numbers as JSON in its last line.
+"""
+
+import concurrent.futures
+import http.client
+import json
+import ssl
+import subprocess
+import sys
+import threading
+import time
+from collections.abc import Callable, Sequence
+from pathlib import Path
+from typing import Any
+
+from bench.measure import scale
+from bench.measure.table import Table
+from dev.sandbox import space, world
+from dev.stage import node
+from dev.stage.clients import accesses
+from dev.stage.clients.cluster import Cluster
+from dev.stage.services import sandbox
+from dev.stage.waiting import until
+
+Json = dict[str, Any]
+
+ROLES, SIZES = 200, (20_000, 200_000)
+LOOKUPS_AT_ONCE = 4  # as many as the operator makes
+LOGINS_AT_ONCE = 48
+POLICIES = [{"name": name, "rules": f'path "{name}/*" {{ capabilities = ["read"] }}'} for name in ("narrow", "wide")]
+
+
+class Bare:
+    """A client of the leader that keeps one connection for each of its threads."""
+
+    def __init__(self, cluster: Cluster) -> None:
+        self.address, self.token, self.own = cluster.leader_endpoint().address, cluster.token(), threading.local()
+
+    def ask(self, method: str, path: str, body: Json | None = None) -> Json:
+        if not hasattr(self.own, "connection"):
+            context = ssl.create_default_context()
+            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
+            self.own.connection = http.client.HTTPSConnection(self.address, 8200, timeout=300, context=context)
+        self.own.connection.request(method, f"/v1/{path}", json.dumps(body).encode() if body else None, {"X-Vault-Token": self.token})
+        answer = self.own.connection.getresponse()
+        text = answer.read()
+        if answer.status >= 300:
+            raise AssertionError(f"{method} {path}: {answer.status} {text!r}")
+        parsed: Json = json.loads(text or "{}")
+        return parsed
+
+
+def _side_by_side(work: Callable[[Any], Any], all_of: Sequence[Any], at_once: int) -> None:
+    def share(first: int) -> None:
+        for one in all_of[first::at_once]:
+            work(one)
+
+    with concurrent.futures.ThreadPoolExecutor(at_once) as pool:
+        list(pool.map(share, range(at_once)))
+
+
+def _time_to_look_all_up(cluster: Cluster) -> float:
+    bare, began = Bare(cluster), time.monotonic()
+    accessors = bare.ask("LIST", "auth/token/accessors")["data"]["keys"]
+    _side_by_side(lambda one: bare.ask("POST", "auth/token/lookup-accessor", {"accessor": one}), accessors, LOOKUPS_AT_ONCE)
+    return time.monotonic() - began
+
+
+def _declare(roles: accesses.Configuration, *policies: str) -> None:
+    writes = [{"path": f"auth/approle/role/app-{number}", "data": {"token_policies": policies, "token_ttl": "24h"}} for number in range(ROLES)]
+    roles.apply(policies=POLICIES, mounts=[{"path": "auth/approle", "type": "approle"}], writes=writes)
+
+
+def _narrow(cluster: Cluster, roles: accesses.Configuration, logins: list[Json]) -> Json:
+    """Each role has one token with the policy that it loses. Another configuration is edited all the while."""
+    _declare(roles, "narrow", "wide")
+    roles.wait_ready()
+    bare = Bare(cluster)
+    wide = [bare.ask("POST", "auth/approle/login", one)["auth"]["client_token"] for one in logins]
+    bare_seconds = _time_to_look_all_up(cluster)
+    other, edits = accesses.Configuration(cluster, "other"), []
+    before = most = node.resident_kib(world.operator_process())[0]
+    began = time.monotonic()
+    _declare(roles, "narrow")
+    is_ready = lambda one: accesses.readiness(one.get()).get("status") == "True"
+    while not is_ready(roles) and time.monotonic() < began + 10 * bare_seconds:
+        edited = time.monotonic()
+        other.apply(policies=[{"name": "other", "rules": f"# {edited}"}])
+        until("the other edit", lambda: is_ready(other), 300, 0.02, last=other.describe)
+        edits.append(time.monotonic() - edited)
+        most = max(most, node.resident_kib(world.operator_process())[0])
+        time.sleep(0.5)
+    took = time.monotonic() - began
+    leader = cluster.leader_endpoint()
+    if left := sum(leader.call("GET", "auth/token/lookup-self", token=one)[0] != 403 for one in wide):
+        raise AssertionError(f"{left} wider tokens still work: {accesses.readiness(roles.get())}")
+    return {"took": took, "bare": bare_seconds, "edit": max(edits), "edits": len(edits), "added": (most - before) / 1024}
+
+
+def _play(cluster: Cluster, sizes: Sequence[int]) -> list[Json]:
+    room = {"requests": {"memory": "256Mi"}, "limits": {"memory": "4Gi"}}
+    cluster.create(3, management={"enabled": True}, resources=room).wait_running()
+    cluster.wait_voters(3)
+    roles = accesses.Configuration(cluster, "roles")
+    _declare(roles, "narrow")
+    roles.wait_ready()
+    bare, paths = Bare(cluster), [f"auth/approle/role/app-{number}" for number in range(ROLES)]
+    logins = [{"role_id": bare.ask("GET", f"{path}/role-id")["data"]["role_id"],
+               "secret_id": bare.ask("POST", f"{path}/secret-id")["data"]["secret_id"]} for path in paths]
+    found, made = [], 0
+    for size in sizes:
+        client = Bare(cluster)
+        _side_by_side(lambda number, by=client: by.ask("POST", "auth/approle/login", logins[number % ROLES]), range(made, size), LOGINS_AT_ONCE)
+        made = size
+        found.append({"tokens": size, **_narrow(cluster, roles, logins)})
+        if len(Bare(cluster).ask("LIST", "auth/token/accessors")["data"]["keys"]) < size:
+            raise AssertionError("a token that was not wider has been revoked")
+        print(found[-1], file=sys.stderr, flush=True)
+    return found
+
+
+def measure(table: Table) -> None:
+    if space.lacks():
+        print("  not measured: no sandbox here")
+        return
+    with scale.shipped_operator() as environment:  # because its memory has a limit
+        done = subprocess.run([sys.executable, "-B", __file__], env=environment, stdout=subprocess.PIPE, text=True, check=False)
+    if done.returncode:
+        raise AssertionError(f"the measurement stopped:\n{done.stdout}")
+    runs = json.loads(done.stdout.splitlines()[-1])
+    for run in runs:
+        what = f"{run['tokens']:,} tokens, one edit narrows {ROLES} roles: until the wider tokens are revoked, beside a bare client"
+        table.add(what, run["took"] / run["bare"], "x", 1.5, f"{run['took']:.1f} s and {run['bare']:.1f} s")
+        table.add("... the operator's additional memory", run["added"], "MiB", 16)
+        table.add("... an edit of another configuration meanwhile", run["edit"], "s", 2, f"the worst of {run['edits']}")
+    table.detail(runs=runs)
+
+
+if __name__ == "__main__":
+    if sys.argv[-1] != "--inside":
+        sys.exit(world.play(world.inner_program(Path(__file__).resolve(), *sys.argv[1:], "--inside")) if world.prepare() else 1)
+    with world.running(lambda: None):
+        print(json.dumps(_play(Cluster(sandbox.NAMESPACE, "vault"), [int(one) for one in sys.argv[1:-1]] or SIZES)))

@@ -1,0 +1,176 @@
+"""One commit ends a login and its tokens, and no commit locks every administrator out."""
+
+import tempfile
+from pathlib import Path
+
+from dev.sandbox import world
+from dev.stage.clients import accesses, api
+from dev.stage.clients.cluster import NEWER_VERSION
+from test.live.management.oidc_provider import SigningKey
+from test.live.management.shared_cluster import ADMIN, READER, ROOT_CA, SharedCluster, main, write
+
+USERS, GROUP, ENTITY = "auth/userpass/users", "identity/group/name/admins", "identity/entity/name/bob"
+SECRET = write("secret/data/shop", {"a": "b"})
+
+
+class Offboarding(SharedCluster):
+    def setUp(self):
+        super().setUp()
+        self.use("auth/userpass", "secret=kv-v2")
+        self.policies = [READER, ADMIN]
+        self.secret_word, self.source = self.password("people")
+
+    def user(self, name, *policies, **more):
+        return write(f"{USERS}/{name}", {"token_policies": list(policies)}, dataFrom=self.source, **more)
+
+    def token_of(self, name):
+        return self.token_from(f"userpass/login/{name}", password=self.secret_word)
+
+    def can_log_in(self, name):
+        return self.log_in(f"userpass/login/{name}", password=self.secret_word) is not None
+
+    def test_one_commit_ends_a_login_and_its_tokens_whatever_else_fails_and_data_stays(self):
+        alice, broken = self.user("alice", "admin"), write("nowhere/at-all")
+        self.declare(alice, self.user("bob", "admin"), write(GROUP, {"policies": ["reader"]}), SECRET)
+        alices, bobs = self.token_of("alice"), self.token_of("bob")
+        self.policies = [ADMIN]
+        self.apply(alice, broken)
+        self.wait("bob's token to end", lambda: not self.works(bobs))
+        self.declare(alice, reason="LeftBehind")
+        self.assertEqual((self.can_log_in("bob"), self.works(alices)), (False, True))
+        self.assertEqual((self.read(GROUP), self.read("sys/policies/acl/reader")), (None, None))
+        self.assert_state(SECRET["path"], "LeftBehind")
+        self.assert_rests()
+
+    def test_a_restore_brings_nobody_back_but_whom_retain_has_kept(self):
+        self.declare(self.user("bob", "reader"), self.user("eve", "reader"))
+        token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)
+        self.declare(self.user("bob", "reader"), self.user("eve", "reader", deletionPolicy="Retain"))
+        self.declare()
+        self.restore(snapshot)
+        self.settle()
+        self.assertEqual((self.works(token), self.keys(USERS), self.reason()), (False, ["eve"], "InSync"))
+        self.ask("POST", f"{USERS}/bob", {"password": "made by hand"})
+        self.settle()
+        self.assertEqual(self.keys(USERS), ["bob", "eve"])
+
+    def test_it_needs_no_status(self):
+        self.declare(self.user("bob", "reader"))
+        token = self.token_of("bob")
+        with self.status_lost(writes=[]):
+            pass
+        self.settle()
+        self.assertEqual((self.works(token), self.can_log_in("bob")), (False, False))
+
+    def test_what_was_never_sent_is_somebody_elses(self):
+        self.declare()
+        self.ask("POST", f"{USERS}/bob", {"password": self.secret_word})
+        self.declare(self.user("bob", "misspelt"), reason="PolicyMissing")
+        self.declare()
+        self.assertTrue(self.can_log_in("bob"))
+
+    def test_a_move_keeps_the_item_and_needs_no_approval(self):
+        self.declare(self.user("bob", "admin"))
+        token, former = self.token_of("bob"), self.configuration
+        former.delete()
+        self.configuration = accesses.Configuration(self.vault, "renamed")
+        self.declare(self.user("bob", "admin"))
+        self.wait("the former object to go", lambda: not former.get())
+        self.assertTrue(self.works(token))
+
+    def test_a_whole_object_waits_for_approval_and_stays_deleted_after_a_restore(self):
+        self.declare(self.user("bob", "reader"), SECRET)
+        token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)
+        self.configuration.delete()
+        self.configuration.wait_reason("DeletionNeedsApproval", 30)
+        self.assertTrue(self.works(token))
+        self.configuration.remove()
+        self.assertEqual((self.works(token), self.keys(USERS), self.keys("secret/metadata")), (False, [], ["shop"]))
+        self.configuration = accesses.Configuration(self.vault, "other")
+        self.configuration.apply()
+        self.restore(snapshot)
+        self.wait("the restored token to end", lambda: not self.works(token))
+        self.assertEqual(self.keys(USERS), [])
+
+    def test_without_its_finalizer_an_object_leaves_all_and_a_later_one_lists_it(self):
+        self.declare(self.user("bob", "reader"))
+        token = self.token_of("bob")
+        self.configuration.delete()
+        self.configuration.merge(metadata={"finalizers": None})
+        told = lambda event: event["reason"] == "LeftBehind" and f"{self.configuration.name} is deleted" in event["note"]
+        self.wait("the cluster's Event", lambda: any(map(told, api.items("Event", self.namespace))))
+        self.declare(reason="LeftBehind")
+        self.assert_rests()
+        self.assertTrue(self.works(token))
+        self.ask("DELETE", f"{USERS}/bob")
+        self.settle()
+        self.assertEqual((self.works(token), self.reason()), (False, "InSync"))
+
+    def test_the_last_administrator_waits_for_another_or_for_approval(self):
+        self.declare(self.user("alice", "admin"), self.user("bob", "admin"), self.user("eve", "reader"))
+        self.declare(self.user("carol", "admin", "misspelt"), reason="PolicyMissing")
+        self.configuration.wait_item(f"{USERS}/alice", "DeletionNeedsApproval")
+        self.assertEqual(self.keys(USERS), ["alice", "bob"])
+        self.declare(self.user("carol", "admin"))
+        self.assertEqual(self.keys(USERS), ["carol"])
+        self.policies = [READER]
+        self.declare(self.user("carol", "admin"), reason="DeletionNeedsApproval")
+        self.assertIn("approve-deletion=admin", self.assert_state("admin", "DeletionNeedsApproval"))
+        self.configuration.approve_deletion("admin")
+        self.wait("the policy to go", lambda: self.read("sys/policies/acl/admin") is None)
+
+    def test_an_administrator_by_way_of_a_group_is_one(self):
+        key = SigningKey(Path(self.enterContext(tempfile.TemporaryDirectory())))
+        self.use("auth/jwt")
+        config = write("auth/jwt/config", {"jwt_validation_pubkeys": [key.public_pem()]})
+        role = write("auth/jwt/role/people", {"role_type": "jwt", "user_claim": "sub", "groups_claim": "groups", "bound_audiences": ["openbao"]})
+        external = write(f"{GROUP}-sso", {"type": "external", "policies": ["admin"]}, aliases=[{"mount": "auth/jwt", "name": "Admins"}])
+        entity = write(ENTITY, aliases=[{"mount": "auth/userpass", "name": "bob"}])
+        internal = write(GROUP, {"policies": ["admin"], "member_entity_ids": [f"${{id:{ENTITY}}}"]})
+        self.declare(config, role, external, self.user("bob"), entity, internal)
+        self.declare(config, external, entity, internal, reason="DeletionNeedsApproval")
+        self.assertEqual((self.keys("auth/jwt/role"), self.keys(USERS)), (["people"], ["bob"]))
+        self.declare(config, role, external, entity, internal)
+        self.assertEqual(self.keys(USERS), [])
+
+    def test_an_entity_that_may_have_mfa_keys_or_is_disabled_loses_its_rights_and_stays(self):
+        others = [self.user("bob"), self.user("eve")]
+        entity = lambda name, **more: write(f"identity/entity/name/{name}", {"policies": ["reader"], **more}, aliases=[{"mount": "auth/userpass", "name": name}])
+        self.declare(*others, entity("bob"), entity("eve", disabled=True))
+        token = self.token_of("bob")
+        self.ask("POST", "identity/mfa/method/totp", {"issuer": "Example"})
+        self.declare(*others, reason="LeftBehind")
+        self.assertEqual((self.works(token), self.log_in("userpass/login/bob", password=self.secret_word)), (False, []))
+        self.assertFalse(self.can_log_in("eve"))
+        self.assert_state(ENTITY, "LeftBehind")
+
+    def test_the_policies_of_a_user_and_an_alias_that_are_items_of_their_own(self):
+        user, part = write(f"{USERS}/bob", dataFrom=self.source), write(f"{USERS}/bob/policies", {"token_policies": ["reader"]})
+        entity = write("identity/entity/name/eve", {"policies": ["reader"]})
+        alias = write("identity/entity-alias", {"name": "eve", "canonical_id": f"${{id:{entity['path']}}}", "mount_accessor": "${accessor:auth/userpass}"})
+        self.declare(user, part, self.user("eve"), entity, alias)
+        tokens = [self.token_of("bob"), self.token_of("eve")]
+        self.apply(user, self.user("eve"), entity)
+        self.wait("both tokens to end", lambda: not any(map(self.works, tokens)))
+        self.assertEqual([self.log_in(f"userpass/login/{name}", password=self.secret_word) for name in ("bob", "eve")], [[], []])
+
+    def test_what_cannot_be_revoked_is_named_with_its_end(self):
+        self.use("pki")
+        batch = write(f"{USERS}/bob", {"token_policies": ["reader"], "token_type": "batch", "token_ttl": "20s"}, dataFrom=self.source)
+        ca = write("pki/root/generate/internal", ROOT_CA)
+        self.declare(batch, ca, write("pki/roles/web", {"allow_any_name": True, "max_ttl": "25s"}))
+        self.declare(ca, reason="NotRevocable")
+        with world.without_operator():
+            pass
+        self.settle()
+        self.assertRegex(self.assert_state(batch["path"], "NotRevocable"), r"Batch tokens .* ends at 20\d\d-")
+        self.assertRegex(self.assert_state("pki/roles/web", "NotRevocable"), r"Certificates .* ends at 20\d\d-")
+        self.configuration.wait_reason("InSync", 40)
+
+
+class OnTheNewerVersion(Offboarding):
+    version = NEWER_VERSION
+
+
+if __name__ == "__main__":
+    main()
