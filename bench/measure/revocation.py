@@ -6,7 +6,7 @@ As a program it plays that once, and prints the numbers as JSON in its last line
 import concurrent.futures
 import http.client
 import json
-import ssl
+import socket
 import subprocess
 import sys
 import threading
@@ -36,13 +36,13 @@ class Bare:
     """A client of the leader that keeps one connection for each of its threads."""
 
     def __init__(self, cluster: Cluster) -> None:
-        self.address, self.token, self.own = cluster.leader_endpoint().address, cluster.token(), threading.local()
+        self.leader, self.token, self.own = cluster.leader_endpoint(), cluster.token(), threading.local()
 
     def ask(self, method: str, path: str, body: Json | None = None) -> Json:
         if not hasattr(self.own, "connection"):
-            context = ssl.create_default_context()
-            context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
-            self.own.connection = http.client.HTTPSConnection(self.address, 8200, timeout=300, context=context)
+            self.own.connection = http.client.HTTPConnection(self.leader.address)
+            self.own.connection.sock = self.leader.open(300)
+            self.own.connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         self.own.connection.request(method, f"/v1/{path}", json.dumps(body).encode() if body else None, {"X-Vault-Token": self.token})
         answer = self.own.connection.getresponse()
         text = answer.read()
@@ -131,8 +131,8 @@ def measure(table: Table) -> None:
         raise AssertionError(f"the measurement stopped:\n{done.stdout}")
     runs = json.loads(done.stdout.splitlines()[-1])
     for run in runs:
-        what = f"{run['tokens']:,} tokens, one edit narrows {ROLES} roles: until the wider tokens are revoked, beside a bare client"
-        table.add(what, run["took"] / run["bare"], "x", 1.5, f"{run['took']:.1f} s and {run['bare']:.1f} s")
+        what = f"{run['tokens']:,} tokens, one edit narrows {ROLES} roles: until the wider tokens are revoked, times a bare client"
+        table.add(what, run["took"] / run["bare"], "", 1.5, f"{run['took']:.1f} s and {run['bare']:.1f} s")
         table.add("... the operator's additional memory", run["added"], "MiB", 16)
         table.add("... an edit of another configuration meanwhile", run["edit"], "s", 2, f"the worst of {run['edits']}")
     table.detail(runs=runs)

@@ -293,8 +293,9 @@ configuration:
   title: Policies, mounts and roles from Git
   page: operations/configuration.md
   level: experimental
-  tests: [e2e/security/configuration_test.py, live/management/fields/fields_test.py, live/management/random_changes_test.py]
-  found: Certificates, secret IDs and batch tokens that were issued under a wider right are not reported.
+  tests: [e2e/security/configuration_test.py, live/management/fields/fields_test.py, live/management/random_changes_test.py,
+          live/management/random_withdrawals_test.py]
+  found: Certificates and batch tokens keep a withdrawn right until they expire.
 other-seals:
   title: The seals of Google Cloud, Azure, OCI and KMIP, and other seal plugins
   page: operations/seal-providers.md

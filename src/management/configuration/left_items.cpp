@@ -235,7 +235,7 @@ Effect find_left_behind(Comparison& run) {
     open[line] = line;
   }
   std::erase_if(open, [](const auto& one) { return one.second.deletes || one.second.retains; });
-  Record now{.exists = true, .uuid = record.uuid};
+  Record now{.exists = true, .uuid = std::string(kube::uid_of(run.declared.object))};
   std::set<Place> unchecked;
   for (const Line& line : run.deleted) {
     const Line* left = line_at(line, run.left);  // status may have missed its deletion

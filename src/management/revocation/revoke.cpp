@@ -77,8 +77,10 @@ async::Task<Result<bool>> revoke_by_prefix(Pass& pass,
   }
   for (const std::string& folder : folders) {
     kube::Object body{{"sync", true}};
+    // OpenBao refuses the last slash here and adds it itself, so that bob does not stand for bobby.
+    const std::string prefix = folder.substr(0, folder.size() - 1);
     const auto revoked =
-        co_await pass.ask(duty.root() + "sys/leases/revoke-prefix/" + folder, std::move(body));
+        co_await pass.ask(duty.root() + "sys/leases/revoke-prefix/" + prefix, std::move(body));
     if (!revoked && !revoked.is(ErrorKind::NotFound)) {  // its namespace may be gone
       co_return revoked.error();
     }
@@ -151,7 +153,7 @@ async::Task<void> carry_out_duties(Pass& pass) {
         !memory.duties.contains(id) || is_in_a_scan(memory, id)) {
       continue;
     }
-    if (!open->loss || !open->loss->concerns_issued()) {
+    if (!open->loss || !open->loss->concerns_issued() || open->duty.mount_type == "pki") {
       co_await settle(pass, {{id, open}}, Done{});
     } else if (!folders_of(*open).empty()) {
       const bool was_free = !memory.scans[1];

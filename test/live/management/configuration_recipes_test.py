@@ -1,4 +1,4 @@
-"""The recipes of docs/operations/configuration.md work as they are printed: manifests, SQL and commands.
+"""The recipes of docs/operations/configuration-recipes.md work as they are printed: manifests, SQL and commands.
 
 The hosts that they name are stand-ins in the sandbox, and the commands run with the real `bao`.
 """
@@ -22,8 +22,8 @@ from test.docs import pages
 from test.live.management import oidc_provider
 from test.live.management.shared_cluster import PATIENCE_SECONDS, SharedCluster, main
 
-PAGE = "docs/operations/configuration.md"
-RECIPES = pages.text(PAGE).partition("\n## Recipes\n")[2]
+PAGE = "docs/operations/configuration-recipes.md"
+RECIPES = pages.text(PAGE)
 PROVIDER, DATABASE = "login.example.com", "postgres.shop.svc"
 
 

@@ -6,6 +6,7 @@ The released operator is built once from its commit. BAOKEEPER_RELEASED_PROGRAMS
 import contextlib
 import json
 import os
+import re
 import subprocess
 import sys
 import tempfile
@@ -113,13 +114,12 @@ class AfterARelease(SharedCluster):
         return write("identity/group-alias", {"name": "Admins", "canonical_id": group, "mount_accessor": accessor})
 
     def writes_so_far(self):
-        """Raft's index without the writes to the operator's other login, which it sets up anew also without any manifest."""
-        while True:
-            index, log = self.raft_index(), api.pod_log(self.namespace, "vault-0", "openbao")
-            entries = [json.loads(line) for line in log.splitlines() if '"path":"auth/jwt-operator/config"' in line]
-            own = [one["type"] for one in entries if one["request"]["operation"] == "update"]
-            if self.raft_index() == index and own.count("request") == own.count("response"):
-                return index - own.count("response")
+        """The audited requests that change anything but the operator's own logins and records."""
+        log = api.pod_log(self.namespace, "vault-0", "openbao")
+        requests = [json.loads(line)["request"] for line in log.splitlines() if line.startswith("{") and '"type":"request"' in line]
+        changes = [one["path"] for one in requests if one["operation"] in ("create", "update", "patch", "delete")]
+        self.assertTrue(changes, "the audit log is not where it is read")
+        return [path for path in changes if not re.search(r"jwt-operator|openbao-operator-(records|key)|lookup|capabilities-self", path)]
 
     def assert_the_upgrade_writes_nothing(self, before):
         self.compare()

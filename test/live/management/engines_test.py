@@ -172,6 +172,7 @@ class Engines(LiveStory):
         role["creation_statements"] = [CREATE, GRANT]
         writes[path] = connection
         with world.without_operator():
+            self.configuration.merge(metadata={"finalizers": None})
             self.configuration.remove()
         self.declare(writes, dataFrom=secret, revision={path: "2"})
         self.assert_issues_a_login()

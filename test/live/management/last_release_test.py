@@ -1,4 +1,4 @@
-"""What the last release has left has no baseline and records without a key. It causes no write, and is watched from then on."""
+"""What the last release has left has no baseline and records without a key. It changes no item, and is watched from then on."""
 
 import hashlib
 import json
@@ -25,6 +25,9 @@ class LastRelease(earlier.AfterARelease):
     def states(self):
         return {one["name"]: (one["state"], one.get("message")) for one in api.at(self.configuration.get(), "status", "items")}
 
+    def records(self):
+        return str([self.read(f"{RECORDS}/{name}") for name in self.keys(RECORDS) if not name.endswith("/")])
+
     def test_a_broad_manifest_causes_no_write_and_its_records_open(self):
         self.use("auth/approle", "auth/kubernetes", "auth/jwt", "auth/userpass", "pki", "ssh", "transit", "totp", "kv", "kv-v2", "database")
         self.policies = [READER, ADMIN]
@@ -33,7 +36,7 @@ class LastRelease(earlier.AfterARelease):
             self.declare(*writes)
             self.declare(*writes, self.pasted_alias())
             self.ask("POST", "auth/userpass/users/bob/password", {"password": "his own"})
-            states, before = self.states(), self.writes_so_far()
+            states, before, of_the_release = self.states(), self.writes_so_far(), self.records()
         self.assert_the_upgrade_writes_nothing(before)
         self.assertEqual(self.states(), states)
 
@@ -44,10 +47,9 @@ class LastRelease(earlier.AfterARelease):
 
         password = json.dumps(self.secret("bob")["password"])
         plain = hashlib.sha256(f"{USER}\npassword\n{password}".encode()).hexdigest()[:32]
-        records = lambda: str([self.read(f"{RECORDS}/{name}") for name in self.keys(RECORDS)])
-        self.assertIn(plain, records())
-        self.declare(*writes, self.pasted_alias(), write(GROUP))
-        self.assertNotIn(plain, records())
+        self.assertIn(plain, of_the_release)
+        self.assertNotIn(plain, self.records())
+        self.settle()
         self.assert_rests()
         self.assertEqual({name: self.states()[name] for name in states}, states)
         self.assertEqual(self.log_in("userpass/login/bob", password="his own"), ["reader"])

@@ -29,7 +29,7 @@ class ReadBack(SharedCluster):
 
     def test_a_role_that_is_made_administrator_by_hand_is_put_back(self):
         self.make_administrators_by_hand()
-        self.compare()
+        self.settle()
         self.assert_all_roles_have(["reader"])
         for path in ROLES:
             self.wait_event("DriftCorrected", path)
@@ -50,9 +50,9 @@ class ReadBack(SharedCluster):
 
     def test_a_group_with_a_capital_letter_is_really_deleted(self):
         self.use_ldap("auth/ldap")
-        self.policies = [ADMIN]
+        self.policies = [READER]
         config = write("auth/ldap/config", {"url": "ldap://ldap.invalid"})
-        self.declare(config, write("auth/ldap/groups/Admins", {"policies": ["admin"]}, deletionPolicy="Delete"))
+        self.declare(config, write("auth/ldap/groups/Admins", {"policies": ["reader"]}))
         self.assertEqual(self.keys("auth/ldap/groups"), ["admins"])
         self.declare(config)
         self.assertEqual(self.keys("auth/ldap/groups"), [])

@@ -108,7 +108,11 @@ class SharedCluster(Witnessed):
         last = accesses.Configuration(self.vault, "zz-last")
         last.apply(writes=[write("nowhere/at-all")])
         last.wait_reason("MountMissing")
+        # An edit may pass a long comparison. A change of status waits for its turn.
+        api.must("PATCH", api.path(last.kind, self.namespace, last.name, "status"), {"status": {"conditions": None}}, api.MERGE_PATCH)
+        last.wait_reason("MountMissing")
         last.remove()
+        self.wait("the revocations that it has begun", lambda: self.reason() != "Revoking")
         self._remember_words()
 
     @contextlib.contextmanager

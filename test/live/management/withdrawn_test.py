@@ -244,7 +244,7 @@ class Withdrawn(SharedCluster):
         self.assert_rests()
 
     def records(self):
-        return {name: self.read(f"{RECORDS}/{name}") for name in self.keys(RECORDS)}
+        return {name: self.read(f"{RECORDS}/{name}") for name in self.keys(RECORDS) if not name.endswith("/")}
 
     def test_no_record_lets_its_reader_guess_a_password_and_those_of_the_last_release_open(self):
         self.declare(self.bob())

@@ -35,10 +35,9 @@ std::string approving_command(const Comparison& run, std::string_view what) {
 std::map<Place, Outcome> hold_whole_object(const Comparison& run) {
   const Outcome waits =
       told("DeletionNeedsApproval",
-           "The object is being deleted. That would delete the {} of its items that grant access, "
-           "and revoke their tokens. To keep them, declare them in another configuration, or set "
-           "their deletionPolicy to Retain. To approve: {}",
-           std::ranges::count(run.left, true, &Line::grants),
+           "The object is being deleted. That would also delete its items that grant access, and "
+           "revoke their tokens. To keep them, declare them in another configuration, or set their "
+           "deletionPolicy to Retain. To approve: {}",
            approving_command(run, run.name));
   std::map<Place, Outcome> held;
   for (const Line& line : run.left) {
