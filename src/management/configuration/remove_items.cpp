@@ -292,6 +292,22 @@ std::optional<Outcome> why_write_stays(const Line& line,
               record.made.empty() ? "it" : record.made);
 }
 
+/// Where a role or user is, after somebody has moved its mount. Nothing for any other item.
+std::optional<Line> moved_with_its_mount(Line line, const Mounts& mounts, const Record& record) {
+  const Mount* own = mounts.with_uuid(record.uuid);
+  if (!line.grants || own == nullptr || own == mounts.serving(line.name)) {
+    return std::nullopt;
+  }
+  const std::string former = line.name;
+  for (auto at = former.find('/'); at != std::string::npos; at = former.find('/', at + 1)) {
+    line.name = own->path + former.substr(at);
+    if (grants_access(*own, line.name) && !is_credential(traits_of(*own, line.name))) {
+      return line;
+    }
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 Effect release_item(Comparison& run, Place place) {
@@ -327,6 +343,14 @@ Problem remove_item(Comparison& run, Line& line) {
   const auto serving = mount != nullptr ? std::optional(*mount) : std::nullopt;
   const auto stays =
       mounts && line.kind == Kind::Write ? why_write_stays(line, **mounts, *record) : std::nullopt;
+  if (auto moved = stays ? moved_with_its_mount(line, **mounts, *record) : std::nullopt) {
+    if (!run.owners.declares(*moved) && !run.owners.has_other_spelling(*moved)) {
+      CO_RETURN_IF_PROBLEM(
+          co_await delete_item(run, *moved, *(*mounts)->with_uuid(record->uuid), {}, {}));
+    }
+    run.deleted.push_back(line);
+    co_return std::nullopt;
+  }
   if (stays) {
     run.deleted.push_back(line);  // a restore would put it back at this path
     run.event(line, *stays);

@@ -20,7 +20,9 @@ Findings look_at_manifests(const kube::json::array& objects,
                        {}});
     }
   }
-  std::ranges::stable_sort(found, std::greater(), &Finding::grade);
+  std::ranges::sort(found, {}, [](const Finding& one) {
+    return std::pair(one.grade != Grade::Broken, one.words);
+  });
   if (found.size() > kMostShown) {
     const std::size_t more = found.size() - kMostShown;
     found.resize(kMostShown);

@@ -130,10 +130,11 @@ class Moving(SharedCluster):
         self.assertEqual(self.read(item["path"])["data"], whole)
         self.assert_rests()
 
-    def test_a_mount_with_a_new_path_keeps_what_is_in_the_former_one(self):
+    def test_a_mount_with_a_new_path_stays_without_the_roles_that_have_left(self):
         self.declare(write(ROLE, **DELETE), mounts=[{"path": "auth/approle", "type": "approle", **DELETE}])
         self.declare(write("auth/machines/role/ci", **DELETE), mounts=[{"path": "auth/machines", "type": "approle", **DELETE}], reason="LeftBehind")
-        self.assert_state(ROLE, "LeftBehind")
+        self.assert_state("auth/approle", "LeftBehind")
+        self.assertEqual(self.keys("auth/approle/role"), [])
 
     def test_a_database_mount_goes_before_its_connection(self):
         mount, password = f"db-{uuid.uuid4().hex[:6]}", uuid.uuid4().hex

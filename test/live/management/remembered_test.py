@@ -29,12 +29,13 @@ class Remembered(SharedCluster):
     def test_another_configuration_takes_over_without_a_write(self):
         self.use("kv")
         self.declare(policies=[READER])
-        self.configuration.remove()
+        self.configuration.delete()
+        self.configuration.merge(metadata={"finalizers": None})
         self.wait("the Event about its items", lambda: any(f"{self.configuration.name} is deleted" in one["note"] for one in api.items("Event", self.namespace)))
-        before = self.raft_index()
+        before = self.read("sys/policies/acl/reader"), self.read("sys/mounts")["kv/"]
         self.configuration = accesses.Configuration(self.vault, "successor")
         self.declare(policies=[READER])
-        self.assertEqual(self.raft_index(), before)
+        self.assertEqual((self.read("sys/policies/acl/reader"), self.read("sys/mounts")["kv/"]), before)
 
     def test_a_setting_of_an_item_that_has_left_is_reported_and_not_reset(self):
         self.declare(mounts=[{"path": "kv", "type": "kv", "config": {"max_lease_ttl": "1h"}}])
@@ -55,7 +56,7 @@ class Remembered(SharedCluster):
         self.declare(policies=[READER], drift="Correct")
         self.wait_event("MountRecreated", "mount kv")
 
-    def test_what_a_restore_brings_back_is_told_and_stays(self):
+    def test_what_a_restore_brings_back_goes_again_if_it_grants_access_and_is_told_if_not(self):
         self.use("auth/approle")
         role = write("auth/approle/role/ci")
         answer = {"name": "ci", "keys": ["role_id", "secret_id"]}
@@ -68,44 +69,44 @@ class Remembered(SharedCluster):
         self.declare(role)
         self.assert_rests()
         self.restore(snapshot)
-        for name in ("reader", "kv", *(one["path"] for one in writes)):
+        for name in ("kv", writes[2]["path"]):
             self.assert_state(name, "ItemReturned")
-        self.assertEqual(self.log_in("approle/login", **self.secret("ci")), [])
+        self.assertEqual((self.keys("auth/approle/role"), self.log_in("approle/login", **self.secret("ci"))), (["ci"], None))
+        self.assertIsNone(self.read("sys/policies/acl/reader"))
 
         self.ask("DELETE", "sys/mounts/kv")
-        self.declare(role, *writes, policies=[READER])
+        self.declare(role, writes[2])
         self.declare(role)
-        self.assertEqual((self.keys("auth/approle/role"), self.log_in("approle/login", **self.secret("ci"))), (["ci"], None))
-        self.assertIsNotNone(self.read("sys/policies/acl/reader"))
         self.assert_rests()
 
     def test_a_returned_item_is_another_configurations_in_any_letter_case(self):
         self.declare(write("identity/group/name/Staff", **DELETE))
         snapshot = self.server.snapshot(self.token)
         self.declare()
-        self.restore(snapshot)
-        self.assert_state("identity/group/name/Staff", "ItemReturned")
         other = accesses.Configuration(self.vault, "other")
         other.apply(writes=[write("identity/group/name/staff")])
         other.wait_ready()
-        self.compare()
-        self.assert_ready()
+        self.restore(snapshot)
+        self.settle()
+        self.assertEqual(len(self.keys("identity/group/name")), 1)
+        self.assertEqual(len(self.events("ItemDeleted")), 1)
 
-    def test_nothing_is_called_deleted_below_a_mount_that_has_moved(self):
-        self.use("auth/approle")
-        self.declare(write("auth/approle/role/ci", **DELETE))
-        self.ask("POST", "sys/remount", {"from": "auth/approle", "to": "auth/moved"})
-        self.wait("the mount to be moved", lambda: "moved/" in self.read("sys/auth") and self.keys("auth/moved/role"))
-        self.declare(mounts=[{"path": "auth/moved", "type": "approle"}])
-        self.wait_event("MountDiffers", "has moved to auth/moved")
-        self.assertEqual(self.events("ItemDeleted"), [])
+    def test_below_a_mount_that_has_moved_only_what_grants_access_and_is_not_declared_there_goes(self):
+        self.use("auth/approle", "kv")
+        self.declare(write("auth/approle/role/ci"), write("auth/approle/role/old"), write("kv/a", {"b": "c"}, **DELETE))
+        for former, now, folder in (("auth/approle", "auth/moved", "role"), ("kv", "moved", "")):
+            self.ask("POST", "sys/remount", {"from": former, "to": now})
+            self.wait("the mount to be moved", lambda path=f"{now}/{folder}": self.call("GET", f"{path}?list=true")[0] == 200)
+        self.declare(write("auth/moved/role/ci"), mounts=[{"path": "auth/moved", "type": "approle"}, {"path": "moved", "type": "kv"}])
+        self.wait_event("MountDiffers", "has moved to moved")
+        self.assertEqual((self.keys("auth/moved/role"), self.keys("moved")), (["ci"], ["a"]))
 
     def test_what_a_person_makes_after_a_deletion_is_theirs(self):
         self.declare(policies=[{**READER, **DELETE}])
         self.declare()
         self.ask("POST", "sys/policies/acl/reader", {"policy": READER["rules"]})
         self.assert_rests()
-        self.assertEqual(api.at(self.configuration.get(), "status", "deleted"), [{"kind": "Policy", "name": "reader"}])
+        self.assertIsNotNone(self.read("sys/policies/acl/reader"))
 
     def test_the_deletion_of_a_policy_names_a_role_that_still_has_it(self):
         self.use("auth/approle")

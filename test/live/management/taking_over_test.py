@@ -46,8 +46,8 @@ class TakingOver(SharedCluster):
 
     def test_what_was_retained_keeps_its_fields_under_a_later_item_which_reports_them(self):
         self.use("auth/approle", "kv")
-        first = [write(ROLE, {"token_num_uses": 5}), write("kv/app", {"a": "1"})]
-        later = [write(ROLE, {"token_ttl": "1h"}), write("kv/app", {"b": "2"})]
+        first = [write(ROLE, {"token_num_uses": 5}, deletionPolicy="Retain"), write("kv/app", {"a": "1"})]
+        later = [write(ROLE, {"token_ttl": "1h"}, deletionPolicy="Retain"), write("kv/app", {"b": "2"})]
         self.declare(*first)
         self.declare()
         self.declare(*later, reason="UndeclaredChange")

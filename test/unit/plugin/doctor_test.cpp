@@ -103,4 +103,21 @@ TEST(PluginDoctor, SaysHowKubectlFailed) {
   EXPECT_EQ(stage.err.str().find("noise"), std::string::npos);
 }
 
+TEST(PluginDoctor, CallsAWithdrawnRightThatStillWorksBroken) {
+  const auto look = [](std::string_view status, std::string_view reason) {
+    return look_at_manifests(
+        list(
+            std::string(
+                R"([{"kind":"OpenBaoConfiguration","metadata":{"name":"people","namespace":"team","generation":2},
+          "status":{"observedGeneration":2,"conditions":[{"type":"Ready","message":"write bob","status":")") +
+            std::string(status) + R"(","reason":")" + std::string(reason) + R"("}]}}])"),
+        {});
+  };
+  EXPECT_TRUE(look("True", "InSync").empty());
+  EXPECT_EQ(look("True", "LeftBehind").at(0).grade, Grade::Look);
+  const Finding revoking = look("False", "Revoking").at(0);
+  EXPECT_EQ(revoking.grade, Grade::Broken);
+  EXPECT_EQ(revoking.words, "OpenBaoConfiguration team/people, Revoking: write bob");
+}
+
 }  // namespace doctor_test
