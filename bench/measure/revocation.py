@@ -73,6 +73,11 @@ def _declare(roles: accesses.Configuration, *policies: str) -> None:
     roles.apply(policies=POLICIES, mounts=[{"path": "auth/approle", "type": "approle"}], writes=writes)
 
 
+def _log_in(cluster: Cluster, logins: list[Json], numbers: range) -> None:
+    bare = Bare(cluster)
+    _side_by_side(lambda number: bare.ask("POST", "auth/approle/login", logins[number % ROLES]), numbers, LOGINS_AT_ONCE)
+
+
 def _narrow(cluster: Cluster, roles: accesses.Configuration, logins: list[Json]) -> Json:
     """Each role has one token with the policy that it loses. Another configuration is edited all the while."""
     _declare(roles, "narrow", "wide")
@@ -111,8 +116,7 @@ def _play(cluster: Cluster, sizes: Sequence[int]) -> list[Json]:
                "secret_id": bare.ask("POST", f"{path}/secret-id")["data"]["secret_id"]} for path in paths]
     found, made = [], 0
     for size in sizes:
-        client = Bare(cluster)
-        _side_by_side(lambda number, by=client: by.ask("POST", "auth/approle/login", logins[number % ROLES]), range(made, size), LOGINS_AT_ONCE)
+        _log_in(cluster, logins, range(made, size))
         made = size
         found.append({"tokens": size, **_narrow(cluster, roles, logins)})
         if len(Bare(cluster).ask("LIST", "auth/token/accessors")["data"]["keys"]) < size:

@@ -127,6 +127,9 @@ void compare_roles(const Duty& duty, Loss& loss) {
   std::ranges::set_difference(policies_of(duty.before),
                               policies_of(loss.now),
                               std::inserter(loss.policies, loss.policies.end()));
+  if (duty.role == duty.mount + "/config") {
+    return;  // its other fields say how a directory is reached
+  }
   kube::Object fields = duty.before;
   fields.insert(loss.now.begin(), loss.now.end());  // OpenBao leaves out some that are empty
   for (const auto& one : fields) {
@@ -207,7 +210,11 @@ std::optional<Duty> duty_for(const Place& item, const Mount& mount, const kube::
       return duty;
     }
   }
-  return is_role(mount, duty.role) ? std::optional(duty) : std::nullopt;
+  // The config of an LDAP or RADIUS login gives policies to all who log in.
+  const bool gives_policies = item.name == mount.path + "/config" &&
+                              mount.path.starts_with("auth/") &&
+                              !is_zero(kube::at(shown, {"token_policies"}));
+  return gives_policies || is_role(mount, duty.role) ? std::optional(duty) : std::nullopt;
 }
 
 kube::Object rights_in(const Duty& duty, const kube::Object& shown) {

@@ -19,7 +19,7 @@ bool is_kind(const Duty& duty, std::string_view patterns) {
 bool is_token_role(const Duty& duty) { return duty.mount == "auth/token"; }
 
 /// Such an entry only adds its policies to a login, and no token names it.
-bool only_adds_policies(const Duty& duty) { return is_kind(duty, "groups/* map/*"); }
+bool only_adds_policies(const Duty& duty) { return is_kind(duty, "groups/* map/* config"); }
 
 /// As OpenBao takes a star, at either end.
 bool fits_glob(std::string_view glob, std::string_view text) {
@@ -64,6 +64,15 @@ bool has_policy(const kube::Object& token, const auto& policies) {
   return std::ranges::any_of(words_of(kube::at(token, {"policies"})), [&](const std::string& one) {
     return std::ranges::count(policies, one, folded) > 0;
   });
+}
+
+/// The access may get its role again at once, with a policy of another name.
+bool is_of_former_access(const Duty& duty, const kube::Object& token) {
+  const auto is_foreign = [](const std::string& one) {
+    return one != "default" && !access_of_policy(one);
+  };
+  return has_policy(token, words_of(kube::at(duty.before, {"token_policies"}))) ||
+         std::ranges::any_of(words_of(kube::at(token, {"policies"})), is_foreign);
 }
 
 /// A templated name is no policy that a token has.
@@ -123,11 +132,8 @@ bool is_too_wide(const Duty& duty, const Loss& loss, const kube::Object& issued)
     return tag == duty.secret_id || (tag.empty() && duty.takes_untagged);
   }
   if (duty.mount == fmt::format("auth/{}", api::kAccessMount)) {
-    // The access may get its role again at once, with another policy.
-    return duty.deleted || loss.now.empty()
-               ? is_foreign_token(issued, duty.before) ||
-                     has_policy(issued, words_of(kube::at(duty.before, {"token_policies"})))
-               : is_foreign_token(issued, loss.now);
+    return duty.deleted || loss.now.empty() ? is_of_former_access(duty, issued)
+                                            : is_foreign_token(issued, loss.now);
   }
   if (only_adds_policies(duty)) {
     const auto all =

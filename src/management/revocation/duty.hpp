@@ -57,7 +57,7 @@ struct Loss {
 /// Whether a write there lets somebody in or gives a right, and holds no data.
 bool grants_access(const Mount& mount, std::string_view path);
 /// For a change at this item, without `before`. Nothing where it issues nothing. `shown`: what
-/// OpenBao has at the item, which only an entity, a group and their aliases need.
+/// OpenBao has at the item, which only an entity, a group, their aliases and a login's config need.
 std::optional<Duty> duty_for(const Place& item, const Mount& mount, const kube::Object& shown);
 /// All of a role that a duty needs, and none of its secrets.
 kube::Object rights_in(const Duty& duty, const kube::Object& shown);

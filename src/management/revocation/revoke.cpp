@@ -11,6 +11,7 @@ namespace {
 constexpr std::chrono::seconds kTurn{3};
 /// Scans that only clear tokens without rights away get this share of the time at most.
 constexpr int kUnhurriedShare = 20;
+constexpr int kHangingShare = 4;
 
 bool is_in_a_scan(const RevocationMemory& memory, const std::string& id) {
   return std::ranges::any_of(memory.scans,
@@ -147,7 +148,13 @@ async::Task<void> advance(Pass& pass, std::optional<Scan>& scan) {
 async::Task<void> carry_out_duties(Pass& pass) {
   RevocationMemory& memory = pass.memory.revocation;
   const async::TimePoint ends = pass.now() + kTurn;
-  for (const auto& [id, open] : OpenDuties(memory.duties)) {
+  std::multimap<std::chrono::seconds, OpenDuties::value_type> new_ones_first;
+  for (const auto& one : memory.duties) {
+    new_ones_first.emplace(one.second->retry.pause, one);
+  }
+  for (const auto& [pause, one] : new_ones_first) {
+    const auto& [id, open] = one;
+    const async::TimePoint began = pass.now();
     const auto due = due_at(pass, *open);
     if (!due || *due > pass.now() || pass.now() >= ends || pass.stopped ||
         !memory.duties.contains(id) || is_in_a_scan(memory, id)) {
@@ -163,6 +170,9 @@ async::Task<void> carry_out_duties(Pass& pass) {
       }
     } else if (!memory.scans[0]) {
       co_await begin_with_tokens(pass, open->duty.ns);
+    }
+    if (!open->problem.empty()) {  // a database that hangs must not take the time of all others
+      open->retry.at += kHangingShare * (pass.now() - began);
     }
   }
   for (std::optional<Scan>& scan : memory.scans) {

@@ -142,7 +142,7 @@ Effect begin_slice(Pass& pass, Slice& slice) {
     }
   }
   if (scan.open.empty() && scan.has_more) {
-    scan.open = {};
+    scan.open.shrink_to_fit();
     co_return co_await list_next(pass, scan);
   }
   co_return Done{};

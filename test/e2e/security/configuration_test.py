@@ -139,7 +139,8 @@ class Configurations(StoreStory):
             self.assertIn(meant, self.configuration.wait_item(name, "UnknownField")["message"])
         self.assertEqual(self.compare(), 0, self.configuration.describe())
         self.secrets.hear("status", self.configuration.describe())
-        self.configuration.remove()
+        self.configuration.delete()
+        self.configuration.merge(metadata={"finalizers": None})  # so that its items stay
 
         exported = Person(self.vault, self.vault.token()).export()
         self.assertEqual(exported.returncode, 0, exported.stderr)

@@ -94,9 +94,9 @@ class Remembered(SharedCluster):
     def test_below_a_mount_that_has_moved_only_what_grants_access_and_is_not_declared_there_goes(self):
         self.use("auth/approle", "kv")
         self.declare(write("auth/approle/role/ci"), write("auth/approle/role/old"), write("kv/a", {"b": "c"}, **DELETE))
-        for former, now, folder in (("auth/approle", "auth/moved", "role"), ("kv", "moved", "")):
-            self.ask("POST", "sys/remount", {"from": former, "to": now})
-            self.wait("the mount to be moved", lambda path=f"{now}/{folder}": self.call("GET", f"{path}?list=true")[0] == 200)
+        self.ask("POST", "sys/remount", {"from": "auth/approle", "to": "auth/moved"})
+        self.ask("POST", "sys/remount", {"from": "kv", "to": "moved"})
+        self.wait("the mounts to be moved", lambda: all(self.call("GET", f"{path}?list=true")[0] == 200 for path in ("auth/moved/role", "moved")))
         self.declare(write("auth/moved/role/ci"), mounts=[{"path": "auth/moved", "type": "approle"}, {"path": "moved", "type": "kv"}])
         self.wait_event("MountDiffers", "has moved to moved")
         self.assertEqual((self.keys("auth/moved/role"), self.keys("moved")), (["ci"], ["a"]))

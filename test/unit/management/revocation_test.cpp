@@ -81,6 +81,34 @@ TEST(Revocation, OfADirectorysGroupGoesByItsPolicies) {
   EXPECT_FALSE(revokes(duty, "{}", R"({"path": "auth/ldap/login/b", "policies": ["default"]})"));
 }
 
+TEST(Revocation, OfADirectorysConfigGoesByItsPoliciesAlone) {
+  const kube::Object before = parsed(R"({"token_policies": ["staff"], "url": "a"})");
+  Duty duty =
+      duty_for({Kind::Write, {}, "auth/ldap/config"}, {"auth/ldap", {{"type", "ldap"}}}, before)
+          .value_or(Duty());
+  duty.before = before;
+  constexpr std::string_view kToken = R"({"path": "auth/ldap/login/a", "policies": ["staff"]})";
+  EXPECT_TRUE(revokes(duty, R"({"token_policies": [], "url": "a"})", kToken));
+  EXPECT_FALSE(revokes(duty, R"({"token_policies": ["staff"], "url": "b"})", kToken));
+}
+
+TEST(Revocation, OfAFormerServiceAccountSparesThatOfTheNextOne) {
+  Duty duty =
+      duty_at("jwt",
+              "auth/jwt-apps",
+              "role/shop.shop",
+              R"({"bound_subject": "a", "token_policies": ["openbao-access.shop.shop.1"]})");
+  duty.deleted = true;
+  const auto token = [](std::string_view policy) {
+    return fmt::format(
+        R"({{"path": "auth/jwt-apps/login", "policies": ["default", "{}"], "meta": {{"role": "shop.shop"}}}})",
+        policy);
+  };
+  EXPECT_TRUE(revokes(duty, "{}", token("openbao-access.shop.shop.1")));
+  EXPECT_TRUE(revokes(duty, "{}", token("admin")));
+  EXPECT_FALSE(revokes(duty, "{}", token("openbao-access.shop.shop.2")));
+}
+
 TEST(Revocation, TheStoredFormOpens) {
   const Duty duty =
       Duty::from_json(parsed(R"({"ns": "team", "role": "auth/ci/role/a", "mount": "auth/ci",
