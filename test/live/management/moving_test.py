@@ -171,6 +171,7 @@ class Moving(SharedCluster):
 
 class OnTheNewerVersion(Moving):
     version = NEWER_VERSION
+    namespace = None  # the cluster before it has left its seal key, for its backups
 
 
 if __name__ == "__main__":

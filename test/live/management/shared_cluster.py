@@ -54,8 +54,7 @@ class SharedCluster(Witnessed):
 
     @classmethod
     def setUpClass(cls) -> None:
-        # A cluster with backups leaves its seal key, so each class has a namespace of its own.
-        cls.namespace = vars(cls).get("namespace") or f"live-{uuid.uuid4().hex[:6]}"
+        cls.namespace = cls.namespace or f"live-{uuid.uuid4().hex[:6]}"
         installation.ensure_namespace(cls.namespace)
         cls.vault = Cluster(cls.namespace, "vault")
         more = cls.more_spec()

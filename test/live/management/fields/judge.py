@@ -49,6 +49,8 @@ class Outcome:
 def split_state(probe: Probe, line: Json) -> tuple[str, str, set[str]]:
     """State and message as they would be without the other fields, and those that status reports."""
     state, message = line.get("state", "no line in status"), line.get("message", "")
+    message = re.sub(r" ?(Batch tokens|Certificates) that it may have issued .* ends at \S+\.", "", message)
+    state = ("Unverified" if message else "InSync") if state == "NotRevocable" else state
     found = re.search(r" ?OpenBao has a value of (.*) that the manifest does not give\. .*?\.", message)
     reported = set(found[1].split(", ")) if found else set()
     if state == "UndeclaredChange" and not reported & probe.names:

@@ -1,6 +1,7 @@
 """Takes many probes through the steps side by side, with the real operator, and collects what is wrong."""
 
 import collections
+import contextlib
 import dataclasses
 import hashlib
 import itertools
@@ -9,7 +10,7 @@ import os
 import pathlib
 
 from dev.sandbox import world
-from dev.stage.clients import accesses
+from dev.stage.clients import accesses, api
 from dev.stage.clients.cluster import Cluster
 from dev.stage.waiting import until
 from test.live.management.fields import judge
@@ -106,6 +107,9 @@ class Walk:
             self._judge(step, walkers if step.by_hand else moved)
             self.counts["steps"] += len(moved)
         for configuration in groups:
+            configuration.delete()
+            with contextlib.suppress(api.Refused):  # without its finalizer, its items stay
+                configuration.merge(metadata={"finalizers": None})
             configuration.remove()
         # That write belongs to the deletion, and must not fall into the next turn's rest.
         names = lambda: self._server.data("GET", ALL_CONFIGURATIONS)["record"]["seen"]
@@ -124,7 +128,8 @@ class Walk:
 
             def compared() -> Json | None:
                 found = configuration.get()
-                return found if accesses.readiness(found).get("reason") not in (None, "ClusterBusy") else None
+                states = {line["state"] for line in (found or {}).get("status", {}).get("items", [])}
+                return found if accesses.readiness(found).get("reason") not in (None, "ClusterBusy") and "Revoking" not in states else None
 
             found = until(
                 f"{configuration} to be compared", compared, every=0.1, last=lambda: configuration.describe()[:2000]
