@@ -211,6 +211,10 @@ Effect keep_as_wanted(Pass& pass,
                       Endpoint whole = {},
                       std::optional<Duty> duty = {});
 
+/// An entry of the operator's own mount, of any size. It is empty where there is none.
+Answer read_entry(Pass& pass, std::string path);
+Effect write_entry(Pass& pass, std::string path, kube::Object entry);
+
 /// Gives a JWT mount the API server's signing keys, if it has others.
 Effect follow_keys(Pass& pass, std::string mount, Endpoint whole = {});
 

@@ -13,6 +13,8 @@
 namespace baokeeper::management {
 namespace {
 
+constexpr std::string_view kPacked = "packed";
+
 bool is_refusal(const Error& error) {
   return error.kind == ErrorKind::Invalid || error.kind == ErrorKind::Forbidden ||
          error.kind == ErrorKind::NotFound;
@@ -188,6 +190,28 @@ Effect keep_as_wanted(
   }
   co_return co_await with_duty(
       pass, shown->empty() ? std::nullopt : duty, write_and_read(pass, path, body, wanted));
+}
+
+Answer read_entry(Pass& pass, std::string path) {
+  const auto stored = co_await pass.find(std::move(path));
+  if (!stored || !stored->contains(kPacked)) {
+    co_return stored;
+  }
+  const kube::json::value entry = kube::parse_or_null(kube::text_at(*stored, {kPacked}));
+  co_return entry.is_object() ? Result<kube::Object>(entry.get_object())
+                              : make_error(ErrorKind::Malformed, "its entry is no JSON");
+}
+
+/// By default OpenBao refuses a request with more than 1,000 strings, so a large entry is sent as
+/// one.
+Effect write_entry(Pass& pass, std::string path, kube::Object entry) {
+  constexpr std::ptrdiff_t kMostQuotes = 400;
+  if (const std::string text = kube::json::serialize(entry);
+      std::ranges::count(text, '"') > kMostQuotes) {
+    entry.clear();
+    entry[kPacked] = text;
+  }
+  return pass.write(std::move(path), std::move(entry));
 }
 
 Effect follow_keys(Pass& pass, std::string mount, Endpoint whole) {

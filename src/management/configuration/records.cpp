@@ -51,11 +51,11 @@ Effect add_key_to_all(Pass& pass) {
     if (name.ends_with('/')) {
       continue;
     }
-    const auto stored = co_await pass.find(record_path(name));
+    const auto stored = co_await read_entry(pass, record_path(name));
     CO_RETURN_IF_ERROR(stored);
     if (stored->contains("exists")) {
-      const auto done = co_await pass.write(
-          record_path(name), Record::from_json(*stored, {}).to_json(pass.memory.record_key));
+      const auto done = co_await write_entry(
+          pass, record_path(name), Record::from_json(*stored, {}).to_json(pass.memory.record_key));
       CO_RETURN_IF_ERROR(done);
     }
   }
@@ -115,7 +115,7 @@ Problem restore_records_mount(Comparison& run) {
 }
 
 async::Task<Result<Record>> read_record(Pass& pass, std::string endpoint) {
-  const auto stored = co_await pass.find(record_path(sha256_hex(endpoint)));
+  const auto stored = co_await read_entry(pass, record_path(sha256_hex(endpoint)));
   CO_RETURN_IF_ERROR(stored);
   pass.memory.has_unkeyed_records |= stored->contains("exists");
   if (const std::string_view id = kube::text_at(*stored, {"key_id"});
@@ -133,7 +133,7 @@ Effect write_record(Pass& pass, std::string endpoint, Record record) {
   }
   const auto done = co_await prepare_key(pass);
   CO_RETURN_IF_ERROR(done);
-  co_return co_await pass.write(path, record.to_json(pass.memory.record_key));
+  co_return co_await write_entry(pass, path, record.to_json(pass.memory.record_key));
 }
 
 Effect store_record(Pass& pass, WriteView& view, Record record) {

@@ -85,12 +85,12 @@ async::Task<void> judge_if_due(Pass& pass, std::string id, std::shared_ptr<OpenD
 }
 
 Effect store(Pass& pass, std::string id, Duty duty) {
-  auto stored = co_await pass.write(duty_path(id), duty.to_json());
+  auto stored = co_await write_entry(pass, duty_path(id), duty.to_json());
   if (stored.is(ErrorKind::NotFound)) {  // somebody has deleted the mount
     stored =
         co_await pass.write(mount_endpoint(api::kRecordsMount), resources::records_mount_request());
     CO_RETURN_IF_ERROR(stored);
-    stored = co_await pass.write(duty_path(id), duty.to_json());
+    stored = co_await write_entry(pass, duty_path(id), duty.to_json());
   }
   co_return stored;
 }
@@ -110,7 +110,7 @@ Effect read_stored(Pass& pass) {
     if (duties.contains(id) && !duties[id]->is_carried_out()) {
       continue;
     }
-    const auto stored = co_await pass.find(duty_path(id));
+    const auto stored = co_await read_entry(pass, duty_path(id));
     CO_RETURN_IF_ERROR(stored);
     Duty duty = Duty::from_json(*stored);
     if (duty.role.size() > duty.mount.size() &&

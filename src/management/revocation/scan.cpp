@@ -121,7 +121,7 @@ Effect store_progress(Pass& pass, Scan& scan) {
   for (const auto& [id, open] : scan.duties) {
     ids.emplace_back(id);
   }
-  const auto written = co_await pass.write(progress_path(scan), progress);
+  const auto written = co_await write_entry(pass, progress_path(scan), progress);
   CO_RETURN_IF_ERROR(written);
   scan.stored = std::move(progress);
   co_return Done{};
@@ -135,7 +135,7 @@ Effect begin_slice(Pass& pass, Slice& slice) {
   CO_RETURN_IF_ERROR(time);
   slice.lead = *time + std::chrono::seconds{1} - asked;  // it shows whole seconds
   if (!scan.stored.empty()) {
-    const auto stored = co_await pass.find(progress_path(scan));
+    const auto stored = co_await read_entry(pass, progress_path(scan));
     CO_RETURN_IF_ERROR(stored);
     if (!kube::same(*stored, scan.stored)) {
       scan = {scan.duties, scan.ns, scan.folders};
@@ -175,7 +175,7 @@ Answer look_up_issued(Pass& pass, std::string root, std::string id, bool is_toke
 }
 
 Effect resume_scan(Pass& pass, Scan& scan) {
-  const auto stored = co_await pass.find(progress_path(scan));
+  const auto stored = co_await read_entry(pass, progress_path(scan));
   CO_RETURN_IF_ERROR(stored);
   scan.stored = *stored;
   OpenDuties own;

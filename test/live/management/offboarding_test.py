@@ -54,6 +54,14 @@ class Offboarding(SharedCluster):
         self.settle()
         self.assertEqual(self.keys(USERS), ["bob", "eve"])
 
+    def test_a_manifest_may_have_more_items_than_a_request_may_have_strings(self):
+        groups = [write(f"{GROUP}-{number}") for number in range(300)]
+        self.declare(*groups, self.user("bob", "reader"))
+        with self.status_lost(writes=groups):
+            pass
+        self.settle()
+        self.assertFalse(self.can_log_in("bob"))
+
     def test_it_needs_no_status(self):
         self.declare(self.user("bob", "reader"))
         token = self.token_of("bob")
