@@ -29,6 +29,7 @@ Json = dict[str, Any]
 ROLES, SIZES = 200, (20_000, 200_000)
 LOOKUPS_AT_ONCE = 4  # as many as the operator makes
 LOGINS_AT_ONCE = 48
+EDIT_EVERY = 2  # seconds
 POLICIES = [{"name": name, "rules": f'path "{name}/*" {{ capabilities = ["read"] }}'} for name in ("narrow", "wide")]
 
 
@@ -38,16 +39,22 @@ class Bare:
     def __init__(self, cluster: Cluster) -> None:
         self.leader, self.token, self.own = cluster.leader_endpoint(), cluster.token(), threading.local()
 
-    def ask(self, method: str, path: str, body: Json | None = None) -> Json:
+    def call(self, method: str, path: str, body: Json | None, token: str) -> tuple[int, bytes]:
         if not hasattr(self.own, "connection"):
             self.own.connection = http.client.HTTPConnection(self.leader.address)
             self.own.connection.sock = self.leader.open(300)
             self.own.connection.sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
-        self.own.connection.request(method, f"/v1/{path}", json.dumps(body).encode() if body else None, {"X-Vault-Token": self.token})
+        self.own.connection.request(method, f"/v1/{path}", json.dumps(body).encode() if body else None, {"X-Vault-Token": token})
         answer = self.own.connection.getresponse()
-        text = answer.read()
-        if answer.status >= 300:
-            raise AssertionError(f"{method} {path}: {answer.status} {text!r}")
+        return answer.status, answer.read()
+
+    def works(self, token: str) -> bool:
+        return self.call("GET", "auth/token/lookup-self", None, token)[0] != 403
+
+    def ask(self, method: str, path: str, body: Json | None = None) -> Json:
+        status, text = self.call(method, path, body, self.token)
+        if status >= 300:
+            raise AssertionError(f"{method} {path}: {status} {text!r}")
         parsed: Json = json.loads(text or "{}")
         return parsed
 
@@ -85,23 +92,36 @@ def _narrow(cluster: Cluster, roles: accesses.Configuration, logins: list[Json])
     bare = Bare(cluster)
     wide = [bare.ask("POST", "auth/approle/login", one)["auth"]["client_token"] for one in logins]
     bare_seconds = _time_to_look_all_up(cluster)
-    other, edits = accesses.Configuration(cluster, "other"), []
-    before = most = node.resident_kib(world.operator_process())[0]
-    began = time.monotonic()
+    other = accesses.Configuration(cluster, "other")
+    memory = [node.resident_kib(world.operator_process())[0]]
+    edits: list[float] = []
+
+    def edit_meanwhile() -> None:
+        while not over.wait(EDIT_EVERY if edits else 0.5):
+            edited = time.monotonic()
+            other.apply(policies=[{"name": "other", "rules": f"# {edited}"}])
+            until("the other edit", lambda: accesses.readiness(other.get()).get("status") == "True", 300, 0.05, last=other.describe)
+            edits.append(time.monotonic() - edited)
+
+    def all_have_ended() -> bool:
+        memory.append(node.resident_kib(world.operator_process())[0])
+        while wide and not bare.works(wide[-1]):
+            wide.pop()
+        return not wide
+
+    over, began = threading.Event(), time.monotonic()
     _declare(roles, "narrow")
-    is_ready = lambda one: accesses.readiness(one.get()).get("status") == "True"
-    while not is_ready(roles) and time.monotonic() < began + 10 * bare_seconds:
-        edited = time.monotonic()
-        other.apply(policies=[{"name": "other", "rules": f"# {edited}"}])
-        until("the other edit", lambda: is_ready(other), 300, 0.02, last=other.describe)
-        edits.append(time.monotonic() - edited)
-        most = max(most, node.resident_kib(world.operator_process())[0])
-        time.sleep(0.5)
-    took = time.monotonic() - began
-    leader = cluster.leader_endpoint()
-    if left := sum(leader.call("GET", "auth/token/lookup-self", token=one)[0] != 403 for one in wide):
-        raise AssertionError(f"{left} wider tokens still work: {accesses.readiness(roles.get())}")
-    return {"took": took, "bare": bare_seconds, "edit": max(edits), "edits": len(edits), "added": (most - before) / 1024}
+    with concurrent.futures.ThreadPoolExecutor(1) as pool:
+        editing = pool.submit(edit_meanwhile)
+        try:
+            until("the wider tokens to end", all_have_ended, int(10 * bare_seconds), 0.25, last=roles.describe)
+        finally:
+            over.set()
+        took = time.monotonic() - began
+        editing.result()
+    roles.wait_ready()
+    return {"took": took, "ready": time.monotonic() - began, "bare": bare_seconds, "edit": max(edits), "edits": len(edits),
+            "added": (max(memory) - memory[0]) / 1024}
 
 
 def _play(cluster: Cluster, sizes: Sequence[int]) -> list[Json]:
@@ -136,7 +156,7 @@ def measure(table: Table) -> None:
     runs = json.loads(done.stdout.splitlines()[-1])
     for run in runs:
         what = f"{run['tokens']:,} tokens, one edit narrows {ROLES} roles: until the wider tokens are revoked, times a bare client"
-        table.add(what, run["took"] / run["bare"], "", 1.5, f"{run['took']:.1f} s and {run['bare']:.1f} s")
+        table.add(what, run["took"] / run["bare"], "", 1.5, f"{run['took']:.1f} s and {run['bare']:.1f} s; Ready after {run['ready']:.1f} s")
         table.add("... the operator's additional memory", run["added"], "MiB", 16)
         table.add("... an edit of another configuration meanwhile", run["edit"], "s", 2, f"the worst of {run['edits']}")
     table.detail(runs=runs)
