@@ -75,6 +75,21 @@ Problem read_fields(Comparison& run, WriteView& view, Mount mount) {
   co_return co_await read_secrets(run.pass, view);
 }
 
+/// A schema costs OpenBao as much as twenty other requests, and all roles of a mount have the same.
+Answer read_schema(Comparison& run, const WriteView& view, std::string path) {
+  const bool is_role =
+      is_one_of(path.substr(std::min(view.mount.size(), path.size())), "/role/+ /roles/+ /users/+");
+  const std::string folder = view.uuid + path.substr(0, path.rfind('/'));
+  if (is_role && run.role_schemas.contains(folder)) {
+    co_return run.role_schemas.at(folder);
+  }
+  const auto document = co_await run.pass.schema(view.item.root() + path);
+  if (is_role && document) {
+    run.role_schemas[folder] = *document;
+  }
+  co_return document;
+}
+
 Problem read_endpoint(Comparison& run, WriteView& view, bool is_in_kv) {
   Pass& pass = run.pass;
   // OpenBao takes a request for the schema of a login for an attempt to log in.
@@ -84,7 +99,7 @@ Problem read_endpoint(Comparison& run, WriteView& view, bool is_in_kv) {
   }
   const auto listed = listed_item(view.item.name);
   const auto document =
-      co_await pass.schema(view.item.root() + (listed ? listed->collection : view.item.name));
+      co_await read_schema(run, view, listed ? listed->collection : view.item.name);
   if (!document.is(ErrorKind::NotFound)) {
     CO_REFUSE_IF_ERROR(document, "read the schema");
   }

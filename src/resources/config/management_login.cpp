@@ -30,6 +30,8 @@ std::vector<LoginRequest> management_login_requests(const Inputs& inputs) {
                    inputs.operator_service_account)},
       {"token_policies", kube::json::array{kube::json::value(login.policy_name)}},
       {"token_type", "batch"},
+      // OpenBao parses that policy again for each request, which doubles the cost of a lookup.
+      {"token_no_default_policy", true},
       {"token_ttl", "1h"}};
   std::vector<LoginRequest> requests{
       {"enable-configuration-records",
