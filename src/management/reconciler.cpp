@@ -105,7 +105,6 @@ void begin_resync_if_due(Pass& pass) {
   if (changed || pass.now() >= memory.next_resync) {
     memory.next_resync = pass.now() + kResync;
     memory.keys_due = true;
-    memory.looks_for_gone = true;
     memory.access.compare_again();
   }
   pass.requeue_at(memory.next_resync);

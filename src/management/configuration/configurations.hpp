@@ -31,9 +31,10 @@ struct Comparison {
   Declared& declared;  // it gets the Events: the cluster, where the configuration is gone
   std::string name;
   bool corrects = true;
-  std::vector<Line> lines;               // of the items, in their order
-  std::map<std::string, Mounts> mounts;  // by namespace; emptied when one changes
-  Resolved resolved;                     // all its items are in one namespace
+  std::vector<Line> lines;                           // of the items, in their order
+  std::map<std::string, Mounts> mounts;              // by namespace; emptied when one changes
+  Resolved resolved;                                 // all its items are in one namespace
+  std::map<std::string, kube::Object> role_schemas;  // by the mount and folder of the roles
   Owners owners;
   std::vector<Item> protections;                   // see protections_among()
   std::vector<Line> deleted;                       // status.deleted
@@ -84,8 +85,8 @@ async::Task<void> remove_left(Comparison& run);
 Effect find_left_behind(Comparison& run);
 
 // withdrawal/gone_objects.cpp
-/// Deletes again what a restore has brought back of an object whose deletion was approved. Of all
-/// else that a deleted object has left, the cluster gets an Event.
+/// Deletes again what a restore has brought back of a deleted object. Of all else that it has left,
+/// the cluster gets an Event.
 Effect follow_gone_configurations(Pass& pass);
 
 // finalizer.cpp

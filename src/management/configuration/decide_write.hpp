@@ -27,7 +27,7 @@ struct Record {
   std::set<std::string> used;        // passwords that OpenBao may have rotated
   std::set<std::string> rotated;     // ... and has, because a manifest asked for it
   std::set<std::string> seen;        // what OpenBao showed at all, right after that
-  std::set<std::string> kept;        // passwords that were there first, and were not sent
+  std::set<std::string> kept;        // passwords that were there first; items with Retain
   Hashes generated;                  // passwords that the operator has made
   Hashes delivered;                  // values of the answer that went into a Secret
   std::string made;                  // the ID of an issuer, or of its key; or an accessor

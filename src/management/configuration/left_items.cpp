@@ -241,6 +241,7 @@ Effect find_left_behind(Comparison& run) {
     const Line* left = line_at(line, run.left);  // status may have missed its deletion
     if (line.retains) {
       open.erase(line);
+      now.kept.insert(line.text());
     } else if (!record.seen.contains(line.text()) || (left != nullptr && left->deletes)) {
       unchecked.insert(open.emplace(line, line).first->first);
     } else if (!run.owners.declares(line)) {
@@ -271,6 +272,8 @@ Effect find_left_behind(Comparison& run) {
   for (const Line& line : run.lines) {
     if (!line.retains && (!line.applied.empty() || !run.owners.declares(line))) {
       items[line] = bare(line);
+    } else if (line.retains) {
+      now.kept.insert(line.text());
     }
   }
   now.items = list_of(items);

@@ -243,6 +243,11 @@ async::Task<Outcome> sync_all_of(Comparison& run,
   if (view.mount == "identity" && view.live && !taken) {
     line.uuid = kube::text_at(*view.live, {"id"});
   }
+  // A field that cannot be sent must not keep a person in either.
+  if ((taken || !outcome.good()) && declared_aliases(view.item) && !view.line.applied.empty() &&
+      (!taken || taken->reason == "AliasTaken")) {
+    CO_RETURN_IF_PROBLEM(co_await drop_former_aliases(run, view));
+  }
   if (!outcome.good() || taken) {
     co_return taken.value_or(outcome);
   }

@@ -24,6 +24,13 @@ Problem inherit(Pass& pass, WriteView& view, Line former);
 /// Ends a pending record whose request is known to have had no effect.
 Effect take_record_back(Pass& pass, WriteView& view);
 
+// delete_item.cpp
+/// `evidence` ends the Event's message.
+Problem delete_item(
+    Comparison& run, Line& line, std::optional<Mount> mount, Record record, std::string evidence);
+/// An item that is declared again is then a new one, unless OpenBao can undelete it.
+Effect forget_item(Pass& pass, Line line, std::optional<Mount> mount, Record record);
+
 // aliases.cpp
 /// Gives each its accessor, and replaces the references in its name.
 Problem resolve_aliases(Comparison& run, WriteView& view);
@@ -32,6 +39,8 @@ Answer find_renamed(Comparison& run, Line line);
 /// Where another group or entity has an alias of the item: that one becomes the item, gives the
 /// alias up, or is named in the outcome.
 Problem claim_aliases(Comparison& run, WriteView& view);
+/// Where a new alias cannot be had, those that have left the manifest go all the same.
+Problem drop_former_aliases(Comparison& run, WriteView& view);
 /// `existed`: OpenBao had the group or entity before this comparison.
 Problem sync_aliases(Comparison& run, WriteView& view, Line& line, bool existed);
 

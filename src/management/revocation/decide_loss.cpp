@@ -6,12 +6,10 @@
 #include "duty.hpp"
 
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/base/text.hpp"
 
 #include <boost/describe/class.hpp>
 
 #include <algorithm>
-#include <ranges>
 
 namespace baokeeper::management {
 
@@ -50,10 +48,6 @@ constexpr std::string_view kHarmlessFields =
 constexpr std::string_view kPolicyFields = "policies token_policies";
 constexpr std::string_view kLifeLimits =
     "max_ttl token_max_ttl explicit_max_ttl token_explicit_max_ttl";
-/// An empty one admits all.
-constexpr std::string_view kRestrictions =
-    "bound_* token_bound_cidrs secret_id_* allowed_* required_extensions audience num_uses "
-    "token_num_uses bind_secret_id token_strictly_bind_ip";
 
 bool is_role(const Mount& mount, std::string_view path) {
   if (mount.path.starts_with("auth/")) {
@@ -63,59 +57,12 @@ bool is_role(const Mount& mount, std::string_view path) {
          is_at(mount, path, "*", "role/+ roles/+ cel/roles/+");
 }
 
-/// Each statement by itself, however they are spread over the elements of the list.
-Words entries_of(std::string_view field, const value& shown) {
-  Words entries;
-  for (const std::string& word : words_of(shown)) {
-    const char separator = field.ends_with("_statements") ? ';' : '\0';
-    for (const auto part : std::views::split(word, separator)) {
-      entries.insert(trimmed(std::string_view(part)));
-    }
-  }
-  entries.erase("");
-  return entries;
-}
-
-bool admits_no_fewer(const value& was, const value& is) {
-  if (!was.is_object() || !is.is_object()) {
-    return was.is_number() && is.is_int64() && was.to_number<double>() > 0
-               ? was.to_number<double>() <= is.to_number<double>()
-               : !is_zero(was) && (entries_of({}, is).contains("*") ||
-                                   std::ranges::includes(entries_of({}, is), entries_of({}, was)));
-  }
-  // Each bound claim has to match, with any of its values.
-  return std::ranges::all_of(is.get_object(), [&was](const auto& claim) {
-    const value* former = was.get_object().if_contains(claim.key());
-    return former != nullptr &&
-           std::ranges::includes(entries_of({}, claim.value()), entries_of({}, *former));
-  });
-}
-
-bool takes_something(const Duty& duty, std::string_view field, const value& was, const value& is) {
-  if (is_one_of(field, "disallowed_* required_extensions")) {
-    return !std::ranges::includes(entries_of(field, was), entries_of(field, is));
-  }
-  if (field.starts_with("allowed_policies")) {  // an empty one allows all only if both are empty
-    return !admits_no_fewer(was, is);
-  }
-  if (is_one_of(duty.mount_type, "pki ssh")) {  // there a list or a flag allows nothing by default
-    return field.starts_with("allow") && !is_zero(was) && !admits_no_fewer(was, is);
-  }
-  if (is_one_of(field, kRestrictions) && !field.starts_with("bound_service_account") &&
-      duty.is_of_logins()) {
-    return !is_zero(is) && !admits_no_fewer(was, is);
-  }
-  if (was.is_array() || is.is_array()) {
-    return !entries_of(field, is).contains("*") &&
-           !std::ranges::includes(entries_of(field, is), entries_of(field, was));
-  }
-  return !field.ends_with("_selector") || !is_zero(was);
-}
-
 Words policies_of(const kube::Object& role) {
   Words policies;
   for (const std::string_view field : {"policies", "token_policies", "value"}) {
-    policies.merge(entries_of({}, kube::at(role, {field})));
+    for (const std::string& name : words_of(kube::at(role, {field}))) {
+      policies.insert(folded(name));
+    }
   }
   if (!kube::flag_at(role, {"token_no_default_policy"})) {
     policies.insert("default");
@@ -144,8 +91,9 @@ void compare_roles(const Duty& duty, Loss& loss) {
     if (is_one_of(field, kLifeLimits)) {
       const std::int64_t limit = seconds_in(is).count();
       const bool is_lower = limit > 0 && (is_zero(was) || limit < seconds_in(was).count());
-      loss.longest = is_lower && !is_one_of(duty.mount_type, "pki ssh") ? limit : loss.longest;
-    } else if (!takes_something(duty, field, was, is)) {
+      std::int64_t& lowered = field.contains("explicit") ? loss.hard_limit : loss.longest;
+      lowered = is_lower && !is_one_of(duty.mount_type, "pki ssh") ? limit : lowered;
+    } else if (!takes_something(duty, field, loss.now)) {
       continue;
     } else if (is_one_of(field, "secret_id_ttl secret_id_num_uses")) {
       loss.of_secret_ids = true;

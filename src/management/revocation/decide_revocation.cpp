@@ -21,18 +21,6 @@ bool is_token_role(const Duty& duty) { return duty.mount == "auth/token"; }
 /// Such an entry only adds its policies to a login, and no token names it.
 bool only_adds_policies(const Duty& duty) { return is_kind(duty, "groups/* map/* config"); }
 
-/// As OpenBao takes a star, at either end.
-bool fits_glob(std::string_view glob, std::string_view text) {
-  const bool any_start = glob.starts_with('*');
-  glob.remove_prefix(any_start ? 1 : 0);
-  const bool any_end = glob.ends_with('*');
-  glob.remove_suffix(any_end ? 1 : 0);
-  return any_start && any_end ? text.find(glob) != std::string_view::npos
-         : any_start          ? text.ends_with(glob)
-         : any_end            ? text.starts_with(glob)
-                              : text == glob;
-}
-
 bool lists(const kube::Object& role, std::string_view field, std::string_view text) {
   return std::ranges::any_of(words_of(kube::at(role, {field})),
                              [text](const std::string& glob) { return fits_glob(glob, text); });
@@ -119,8 +107,20 @@ bool has_issued(const Duty& duty, const kube::Object& token) {
          folded(kube::text_at(meta, {key})) == folded(duty.name());
 }
 
+std::string origin_of(const kube::Object& token) {
+  std::string origin =
+      fmt::format("{}\n{}", kube::text_at(token, {"path"}), kube::text_at(token, {"role"}));
+  for (const std::string_view key : {"username", "cert_name", "role_name", "role"}) {
+    origin.append("\n").append(kube::canonical_text(kube::at(token, {"meta", key})));
+  }
+  return origin;
+}
+
 bool is_too_wide(const Duty& duty, const Loss& loss, const kube::Object& issued) {
-  const bool lasts_too_long = loss.longest > 0 && kube::number_at(issued, {"ttl"}) > loss.longest;
+  const std::int64_t own_limit = kube::number_at(issued, {"explicit_max_ttl"});
+  const bool lasts_too_long =
+      (loss.longest > 0 && kube::number_at(issued, {"ttl"}) > loss.longest) ||
+      (loss.hard_limit > 0 && (own_limit == 0 || own_limit > loss.hard_limit));
   if (!issued.contains("policies")) {  // a lease shows nothing else
     return loss.of_all || !loss.policies.empty() || lasts_too_long;
   }

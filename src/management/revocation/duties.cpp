@@ -132,6 +132,7 @@ async::Task<void> load_duties(Pass& pass) {
   if (pass.now() >= memory.next_load) {
     const auto read = co_await read_stored(pass);
     memory.loaded |= read.ok();
+    pass.memory.looks_for_gone = true;  // nothing else tells of a restore by hand
     memory.next_load = read ? pass.now() + kLoadEvery : memory.next_load;
     if (!read && !pass.stopped && !memory.loaded) {
       pass.stopped = refused_by_openbao("read which tokens it has to revoke", read.error());

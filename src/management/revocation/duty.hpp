@@ -46,10 +46,12 @@ struct Loss {
   std::set<std::string> shown_fields;  // that admit fewer, and whose values a token shows
   std::set<std::string> mounts;        // at which an entity has lost an alias
   std::int64_t longest = 0;            // seconds that a token may now last, where that is less
+  std::int64_t hard_limit = 0;         // the same for explicit_max_ttl, which a token keeps
   bool of_secret_ids = false;          // it would give them with tighter limits
 
   bool concerns_issued() const {
-    return of_all || !policies.empty() || !shown_fields.empty() || !mounts.empty() || longest > 0;
+    return of_all || !policies.empty() || !shown_fields.empty() || !mounts.empty() || longest > 0 ||
+           hard_limit > 0;
   }
 };
 
@@ -64,9 +66,17 @@ kube::Object rights_in(const Duty& duty, const kube::Object& shown);
 Loss decide_loss(const Duty& duty, kube::Object now);
 std::string tag_of(const Place& secret_id);
 
+// decide_narrowing.cpp
+/// As OpenBao takes a star, at either end.
+bool fits_glob(std::string_view glob, std::string_view text);
+/// Whether that field of the role admits or gives less in `now` than before.
+bool takes_something(const Duty& duty, std::string_view field, const kube::Object& now);
+
 // decide_revocation.cpp
 /// Whether that role or entity has this token, going by the answer of a lookup.
 bool has_issued(const Duty& duty, const kube::Object& token);
+/// All that has_issued() goes by, except for the entity.
+std::string origin_of(const kube::Object& token);
 /// Whether a token or lease from before the change has more than the role gives now.
 bool is_too_wide(const Duty& duty, const Loss& loss, const kube::Object& issued);
 /// Of a token or a lease.

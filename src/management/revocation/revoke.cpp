@@ -1,6 +1,7 @@
 // Carries the duties out. Where OpenBao keeps a role's leases apart, it revokes them by prefix, or
 // only those are looked at. It cannot list or revoke the tokens of an AppRole, JWT, Kubernetes or
 // certificate role, so all such duties share one scan of the namespace's tokens.
+#include "../access/accesses.hpp"
 #include "revocation.hpp"
 
 #include "baokeeper/base/duration.hpp"
@@ -55,15 +56,29 @@ async::Task<Result<std::vector<std::string>>> find_folders(Pass& pass,
   co_return own;
 }
 
-async::Task<void> settle(Pass& pass, OpenDuties duties, Result<Done> done) {
-  for (const auto& [id, open] : duties) {
-    Result<Done> ended = done;
-    if (done) {
-      ended = co_await end_duty(pass, id, open);
+struct Ending {
+  OpenDuties duties;
+  Result<Done> done;
+};
+
+async::Task<void> settle_some(Pass& pass, Ending& ending) {
+  while (!ending.duties.empty()) {
+    const auto one = ending.duties.extract(ending.duties.begin());
+    Result<Done> ended = ending.done;
+    if (ended) {
+      ended = co_await end_duty(pass, one.key(), one.mapped());
     }
     if (!ended && !pass.stopped) {
-      postpone_duty(pass, *open, refused_by_openbao("revoke them", ended.error()));
+      postpone_duty(pass, *one.mapped(), refused_by_openbao("revoke them", ended.error()));
     }
+  }
+}
+
+async::Task<void> settle(Pass& pass, OpenDuties duties, Result<Done> done) {
+  if (co_await pass.connect()) {
+    const int workers = std::min(kAccessWorkers, static_cast<int>(duties.size()));
+    Ending ending{std::move(duties), std::move(done)};
+    co_await side_by_side(pass, settle_some, ending, workers);
   }
 }
 

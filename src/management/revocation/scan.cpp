@@ -12,8 +12,8 @@
 namespace baokeeper::management {
 namespace {
 
-/// Some 6 MiB of accessors. Each further so many cost the leader another list.
-constexpr std::size_t kMostIds = 100'000;
+/// Some 5 MiB of accessors. Each further so many cost the leader another list.
+constexpr std::size_t kMostIds = 65'536;
 /// Half of the connections to a cluster stay free.
 constexpr int kLookupsAtOnce = 4;
 /// Then other clusters have their turn, and the progress is stored.
@@ -25,6 +25,7 @@ struct Slice {
   async::TimePoint ends;
   /// The most that the leader's clock is ahead of the operator's.
   async::Duration lead{};
+  std::map<std::string, std::vector<const OpenDuty*>> by_origin;
   std::vector<std::string> unfinished;  // when the pass stopped
 };
 
@@ -67,10 +68,24 @@ Effect list_next(Pass& pass, Scan& scan) {
   co_return Done{};
 }
 
-bool has_to_go(const Slice& slice, const std::string& id, const kube::Object& issued) {
+/// Most tokens come from a few roles, and an edit may have narrowed hundreds.
+const std::vector<const OpenDuty*>& duties_about(Slice& slice, const kube::Object& issued) {
+  const auto [known, is_new] = slice.by_origin.try_emplace(origin_of(issued));
+  if (is_new) {
+    for (const auto& [id, open] : slice.scan.duties) {
+      if (!slice.scan.folders.empty() || open->duty.mount == "identity" ||
+          has_issued(open->duty, issued)) {
+        known->second.push_back(open.get());
+      }
+    }
+  }
+  return known->second;
+}
+
+bool has_to_go(Slice& slice, const std::string& id, const kube::Object& issued) {
   const auto time = issue_time_of(issued);
-  return std::ranges::any_of(slice.scan.duties, [&](const auto& one) {
-    const OpenDuty& open = *one.second;
+  return std::ranges::any_of(duties_about(slice, issued), [&](const OpenDuty* one) {
+    const OpenDuty& open = *one;
     const auto until = parse_rfc3339(open.duty.until);
     const bool is_newer = time && *time > (until ? *until : open.changed_at) + slice.lead;
     return !is_newer && open.loss && is_too_wide(open.duty, *open.loss, issued) &&

@@ -9,6 +9,7 @@
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/names.hpp"
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/resources/audit_history.hpp"
 #include "baokeeper/servers/circumstances.hpp"

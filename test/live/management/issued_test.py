@@ -91,7 +91,7 @@ class Issued(SharedCluster):
         for fields, ends in [({"token_ttl": "1h"}, False), ({"token_max_ttl": "3h"}, False), ({"bound_audiences": ["openbao", "more"]}, False),
                              ({"bound_claims": {"ref": ["main", "next", "old"]}}, False), ({"token_policies": ["reader", "admin"]}, False),
                              ({"token_ttl": "1h", "token_max_ttl": "1h"}, True), ({"bound_claims": {"ref": ["main"]}}, True),
-                             ({"bound_subject": "another"}, True), ({"token_policies": []}, True)]:
+                             ({"token_explicit_max_ttl": "3h"}, True), ({"bound_subject": "another"}, True), ({"token_policies": []}, True)]:
             with self.subTest(fields):
                 self.declare(*both())
                 token = log_in("ci")

@@ -100,6 +100,27 @@ class Offboarding(SharedCluster):
         self.wait("the restored token to end", lambda: not self.works(token))
         self.assertEqual(self.keys(USERS), [])
 
+    def test_who_left_an_object_before_its_deletion_does_not_return_with_a_restore(self):
+        self.declare(self.user("bob", "reader"), self.user("eve", "reader"))
+        token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)
+        self.declare(self.user("eve", "reader", deletionPolicy="Retain"))
+        self.configuration.remove()
+        self.configuration = accesses.Configuration(self.vault, "other")
+        self.declare()
+        self.compare()
+        self.restore(snapshot)
+        self.wait("the restored token to end", lambda: not self.works(token))
+        self.assertEqual(self.keys(USERS), ["eve"])
+
+    def test_an_alias_goes_also_where_the_next_one_is_taken(self):
+        users = [self.user("bob"), self.user("eve")]
+        oncall = lambda name: write(ENTITY, {"policies": ["reader"]}, aliases=[{"mount": "auth/userpass", "name": name}])
+        self.declare(*users, oncall("bob"))
+        token, _ = self.token_of("bob"), self.token_of("eve")
+        self.declare(*users, oncall("eve"), reason="AliasTaken")
+        self.wait("bob's token to end", lambda: not self.works(token))
+        self.assertEqual(self.log_in("userpass/login/bob", password=self.secret_word), [])
+
     def test_without_its_finalizer_an_object_leaves_all_and_a_later_one_lists_it(self):
         self.declare(self.user("bob", "reader"))
         token = self.token_of("bob")

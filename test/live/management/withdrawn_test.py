@@ -165,6 +165,11 @@ class Withdrawn(SharedCluster):
         self.settle()
         self.assertEqual(self.read(parent["path"])["member_group_ids"], [self.read(GROUP)["id"]])
         self.assert_rests()
+        self.declare(*others, group("auth/jwt", "Admins"))
+        third = log_in("Admins")
+        self.configuration.approve_deletion(GROUP)
+        self.declare(*others[:2])
+        self.assertFalse(self.works(third))
 
     def test_a_group_that_is_renamed_by_hand_gets_its_name_back(self):
         self.taken_over_group()

@@ -25,7 +25,16 @@ bool revokes(const Duty& duty, std::string_view now, std::string_view token) {
 }
 
 TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
-  const std::array<std::array<std::string_view, 2>, 9> wider{{
+  const std::array<std::array<std::string_view, 2>, 14> wider{{
+      {R"({"token_policies": ["a"]})", R"({"token_policies": ["A"]})"},
+      {R"({"token_bound_cidrs": ["172.30.0.0/16", "10.1.2.3"]})",
+       R"({"token_bound_cidrs": ["172.16.0.0/12", "10.0.0.0/8"]})"},
+      {R"({"token_bound_cidrs": ["0.0.0.0/1", "fd00::1"]})",
+       R"({"token_bound_cidrs": ["0.0.0.0/0", "fd00::/8"]})"},
+      {R"({"certificate": "-----BEGIN A\nx\n"})",
+       R"({"certificate": "-----BEGIN B\ny\n-----BEGIN A\nx"})"},
+      {R"({"bound_claims": {"t": "a"}, "bound_claims_type": "string"})",
+       R"({"bound_claims": {"t": "a*"}, "bound_claims_type": "glob"})"},
       {R"({"token_policies": ["a"]})", R"({"token_policies": ["b", "a"]})"},
       {R"({"token_bound_cidrs": ["10.0.0.0/8"]})", R"({"token_ttl": 1})"},
       {R"({"token_max_ttl": 60})", R"({"token_max_ttl": 0})"},
@@ -44,7 +53,12 @@ TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
 }
 
 TEST(Loss, ConcernsAllWhereNoTokenShowsIt) {
-  const std::array<std::array<std::string_view, 2>, 5> narrower{{
+  const std::array<std::array<std::string_view, 2>, 9> narrower{{
+      {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
+       R"({"token_bound_cidrs": ["10.0.0.0/9", "::/0"]})"},
+      {R"({"certificate": "-----BEGIN A\n-----BEGIN B"})", R"({"certificate": "-----BEGIN B"})"},
+      {R"({"bound_claims": {"t": "a"}})", R"({"bound_claims": {"t": "a*"}})"},
+      {R"({"bound_audiences": ["a"]})", R"({"bound_audiences": ["*"]})"},
       {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["10.0.0.0/8"]})"},
       {R"({"token_num_uses": 0})", R"({"token_num_uses": 6})"},
       {R"({"bound_claims": {"a": "1"}})", R"({"bound_claims": {"a": "1", "b": "2"}})"},

@@ -113,6 +113,20 @@ Problem claim_aliases(Comparison& run, WriteView& view) {
   co_return std::nullopt;
 }
 
+Problem drop_former_aliases(Comparison& run, WriteView& view) {
+  if (!view.live || !may_overwrite(view.item, view.line, view.corrects, true)) {
+    co_return std::nullopt;
+  }
+  for (const AliasRequest& request : decide_aliases(view.item, *view.live, view.aliases)) {
+    if (!request.body) {
+      const auto done =
+          co_await with_duty(run.pass, duty_of(run, view), run.pass.remove(request.path));
+      CO_REFUSE_IF_ERROR(done, "delete an alias");
+    }
+  }
+  co_return std::nullopt;
+}
+
 Problem sync_aliases(Comparison& run, WriteView& view, Line& line, bool existed) {
   const std::string field(kAliasesField);
   const std::vector<AliasRequest> requests = decide_aliases(view.item, *view.live, view.aliases);

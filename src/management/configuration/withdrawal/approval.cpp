@@ -1,17 +1,8 @@
-// Which deletions wait for a person, and the ConfigMap that remembers approved ones of whole
-// objects.
+// Which deletions wait for a person.
 #include "withdrawal.hpp"
-
-#include "baokeeper/base/duration.hpp"
 
 namespace baokeeper::management {
 namespace {
-
-constexpr std::size_t kMostApprovals = 1024;
-
-kube::Ref approvals_of(const api::Cluster& cluster) {
-  return {kube::kConfigMaps, {cluster.key.namespace_, cluster.key.name + "-approved-deletions"}};
-}
 
 bool is_approved(const Comparison& run, std::string_view what) {
   const kube::json::string given(
@@ -51,13 +42,7 @@ std::map<Place, Outcome> hold_whole_object(const Comparison& run) {
 async::Task<Result<std::map<Place, Outcome>>> find_unapproved(Comparison& run) {
   std::map<Place, Outcome> held;
   if (kube::is_deleting(run.declared.object) && std::ranges::any_of(run.left, &Line::grants)) {
-    if (!is_approved(run, run.name)) {
-      co_return hold_whole_object(run);
-    }
-    const auto noted = co_await note_approved_deletion(
-        run.pass, std::string(kube::uid_of(run.declared.object)), run.name);
-    CO_RETURN_IF_ERROR(noted);
-    co_return held;
+    co_return is_approved(run, run.name) ? held : hold_whole_object(run);
   }
   const auto last = co_await find_last_logins(run);
   CO_RETURN_IF_ERROR(last);
@@ -76,45 +61,6 @@ async::Task<Result<std::map<Place, Outcome>>> find_unapproved(Comparison& run) {
     }
   }
   co_return held;
-}
-
-Effect note_approved_deletion(Pass& pass, std::string uid, std::string name) {
-  const kube::Ref ref = approvals_of(*pass.cluster);
-  const kube::WriteOptions options{.field_manager = kFieldManager};
-  const auto live = co_await pass.services.api.get(ref);
-  if (!live && !live.is(ErrorKind::NotFound)) {
-    co_return live.error();
-  }
-  const kube::Object known = live ? kube::object_at(*live, {"data"}) : kube::Object();
-  if (known.contains(uid)) {
-    co_return Done{};
-  }
-  kube::Object map;
-  kube::make_at(map, {"data"})[uid] = fmt::format("{} {}", format_rfc3339(pass.wall_now()), name);
-  if (known.size() >= kMostApprovals) {
-    const auto time = [&known](const auto& one) { return kube::text_at(known, {one.key()}); };
-    kube::make_at(map, {"data"})[std::ranges::min_element(known, {}, time)->key()] = nullptr;
-  }
-  if (live) {
-    co_return done_or_error(co_await pass.services.api.merge_patch(ref, std::move(map), options));
-  }
-  const kube::Object owner{{"apiVersion", kube::kOpenBaoClusters.api_version()},
-                           {"kind", kube::kOpenBaoClusters.kind},
-                           {"name", pass.cluster->key.name},
-                           {"uid", pass.cluster->uid}};
-  map["apiVersion"] = "v1";
-  map["kind"] = "ConfigMap";
-  kube::make_at(map, {"metadata"})["name"] = ref.key.name;
-  kube::make_at(map, {"metadata"})["ownerReferences"].emplace_array().push_back(owner);
-  co_return done_or_error(co_await pass.services.api.create(ref, std::move(map), options));
-}
-
-async::Task<Result<bool>> was_deletion_approved(Pass& pass, std::string uid) {
-  const auto live = co_await pass.services.api.get(approvals_of(*pass.cluster));
-  if (!live && !live.is(ErrorKind::NotFound)) {
-    co_return live.error();
-  }
-  co_return live&& kube::object_at(*live, {"data"}).contains(uid);
 }
 
 }  // namespace baokeeper::management

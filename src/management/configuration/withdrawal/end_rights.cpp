@@ -43,11 +43,15 @@ async::Task<Result<std::optional<Duty>>> duty_of_deletion(Comparison& run,
   Place role = line;
   role.name.resize(is_secret_id ? line.name.rfind('/') : line.name.size());
   Result<kube::Object> shown = kube::Object();
-  // The members of a group lose its policies at once.
-  if (is_at(mount, line.name, "identity", "entity/* entity-alias/* group-alias/*")) {
+  if (is_at(mount, line.name, "identity", "entity/* group/* entity-alias/* group-alias/*")) {
     shown = co_await read_identity(run, line);
   }
   CO_RETURN_IF_ERROR(shown);
+  // No login goes through an internal group, whose members lose its policies at once.
+  if (kube::at(*shown, {"type"}) == "internal" ||
+      (shown->contains("member_entity_ids") && is_zero(kube::at(*shown, {"member_entity_ids"})))) {
+    co_return std::optional<Duty>();
+  }
   auto duty = duty_for(role, mount, *shown);
   if (duty) {
     duty->item = line.name + line.label;

@@ -1,17 +1,87 @@
 // The records of configurations that Kubernetes no longer has. Such an object may only be late, as
-// in a cluster that starts from a backup. So nothing of it is deleted, unless a person has approved
-// that for this very object.
+// in a cluster that starts from a backup, or somebody has removed its finalizer. So all that it has
+// when it is first missed stays, and a ConfigMap says so. Whatever else a restore brings back of
+// that very object had been withdrawn, and goes again.
 #include "withdrawal.hpp"
+
+#include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/hash.hpp"
 
 namespace baokeeper::management {
 namespace {
 
+/// Half of what a ConfigMap may have.
+constexpr std::size_t kMostBytes = 512 << 10;
+
+kube::Ref notes_of(const api::Cluster& cluster) {
+  return {kube::kConfigMaps,
+          {cluster.key.namespace_, cluster.key.name + "-deleted-configurations"}};
+}
+
+std::string short_name(std::string_view item) {
+  constexpr std::size_t kDigits = 12;
+  return sha256_hex(item).substr(0, kDigits);
+}
+
+/// `notes`: by UID, the time and name of each object, and the items that it has kept.
+Effect add_note(Pass& pass, std::optional<kube::Object> notes, std::string uid, std::string note) {
+  const kube::Ref ref = notes_of(*pass.cluster);
+  const kube::WriteOptions options{.field_manager = kFieldManager};
+  std::size_t bytes = note.size();
+  kube::Object map;
+  kube::make_at(map, {"data"})[uid] = note;
+  if (notes) {
+    std::map<std::string_view, std::string_view, std::greater<>> newest_first;
+    for (const auto& one : *notes) {
+      newest_first[kube::text_at(*notes, {one.key()})] = one.key();
+    }
+    for (const auto& [text, key] : newest_first) {
+      bytes += key.size() + text.size();
+      if (bytes > kMostBytes) {
+        kube::make_at(map, {"data"})[key] = nullptr;
+      }
+    }
+    co_return done_or_error(co_await pass.services.api.merge_patch(ref, std::move(map), options));
+  }
+  const kube::Object owner{{"apiVersion", kube::kOpenBaoClusters.api_version()},
+                           {"kind", kube::kOpenBaoClusters.kind},
+                           {"name", pass.cluster->key.name},
+                           {"uid", pass.cluster->uid}};
+  map["apiVersion"] = "v1";
+  map["kind"] = "ConfigMap";
+  kube::make_at(map, {"metadata"})["name"] = ref.key.name;
+  kube::make_at(map, {"metadata"})["ownerReferences"].emplace_array().push_back(owner);
+  co_return done_or_error(co_await pass.services.api.create(ref, std::move(map), options));
+}
+
+/// The note of this object. It is written where there is none.
+async::Task<Result<std::string>> keep_note(Comparison& run) {
+  const auto live = co_await run.pass.services.api.get(notes_of(*run.pass.cluster));
+  if (!live && !live.is(ErrorKind::NotFound)) {
+    co_return live.error();
+  }
+  const auto notes = live ? std::optional(kube::object_at(*live, {"data"})) : std::nullopt;
+  if (notes && notes->contains(run.listed.uuid)) {
+    co_return std::string(kube::text_at(*notes, {run.listed.uuid}));
+  }
+  std::string note = fmt::format("{} {} keeps", format_rfc3339(run.pass.wall_now()), run.name);
+  for (const std::string& item : run.listed.kept) {
+    note += " " + short_name(item);
+  }
+  for (const Line& line : read_lines(run.listed.items)) {
+    note += " " + short_name(line.text());
+  }
+  const auto added = co_await add_note(run.pass, notes, run.listed.uuid, note);
+  CO_RETURN_IF_ERROR(added);
+  co_return note;
+}
+
 /// Takes those out of `left` that are gone now.
-Effect delete_again(Comparison& run, std::vector<Line>& left) {
+Effect delete_again(Comparison& run, std::vector<Line>& left, std::string note) {
   for (Line line : std::vector(left.rbegin(), left.rend())) {
     const auto is_respelt = co_await has_other_spelling(run, line);
     CO_RETURN_IF_ERROR(is_respelt);
-    if (!line.grants || *is_respelt) {
+    if (!line.grants || *is_respelt || note.contains(short_name(line.text()))) {
       continue;
     }
     if (const auto problem = co_await remove_item(run, line)) {
@@ -28,16 +98,13 @@ Effect follow_gone(Comparison& run) {
   run.listed = *record;
   std::vector<Line> left = read_lines(record->items);
   std::erase_if(left, [&run](const Line& line) { return run.owners.declares(line); });
-  if (std::ranges::any_of(left, &Line::grants)) {
-    const auto approved = co_await was_deletion_approved(run.pass, record->uuid);
-    CO_RETURN_IF_ERROR(approved);
-    if (*approved) {
-      const auto deleted = co_await delete_again(run, left);
-      CO_RETURN_IF_ERROR(deleted);
-    }
+  if (!record->uuid.empty()) {  // an earlier release stored none
+    const auto note = co_await keep_note(run);
+    CO_RETURN_IF_ERROR(note);
+    const auto deleted = co_await delete_again(run, left, *note);
+    CO_RETURN_IF_ERROR(deleted);
   }
-  // Somebody has removed the finalizer to keep them, so a later object of that name deletes none.
-  std::ranges::for_each(left, &Line::keep);
+  std::ranges::for_each(left, &Line::keep);  // also from a later object of that name
   Record kept = *record;
   kept.items = to_json(left);
   const auto stored = co_await store_item_list(run, std::move(kept));

@@ -86,7 +86,7 @@ Effect mark_access_items(Comparison& run, std::vector<Item>& items) {
 
 Effect store_item_list(Comparison& run, Record record) {
   if (record.items == run.listed.items && record.seen == run.listed.seen &&
-      (record.uuid == run.listed.uuid || record.items.empty())) {
+      record.kept == run.listed.kept && (record.uuid == run.listed.uuid || record.items.empty())) {
     co_return Done{};
   }
   record.exists = true;
@@ -135,7 +135,7 @@ Effect add_unknown_leavers(Comparison& run, std::vector<Line>& before) {
     if (known == nullptr || (record->exists && record->owner == run.name)) {
       std::erase_if(before, [&listed](const Place& one) { return one == listed; });
       before.push_back(as_leaver(listed));
-    } else {
+    } else if (ended == nullptr) {
       run.deleted.push_back({static_cast<const Place&>(listed)});
       run.deleted.back().retains = true;
     }

@@ -30,10 +30,6 @@ Effect add_unknown_leavers(Comparison& run, std::vector<Line>& before);
 // approval.cpp
 /// DeletionNeedsApproval for each of `run.left` that has to wait for a person.
 async::Task<Result<std::map<Place, Outcome>>> find_unapproved(Comparison& run);
-/// The approved deletion of an object is kept in Kubernetes, because a restore takes back all that
-/// OpenBao knows of it.
-Effect note_approved_deletion(Pass& pass, std::string uid, std::string name);
-async::Task<Result<bool>> was_deletion_approved(Pass& pass, std::string uid);
 
 // administrators.cpp
 /// Whether these rules let their holder write policies, and so give himself any right.
