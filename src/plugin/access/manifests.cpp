@@ -7,6 +7,7 @@
 #include "baokeeper/api/schema/paths.hpp"
 
 #include <array>
+#include <set>
 
 namespace baokeeper::plugin {
 namespace {
@@ -26,21 +27,27 @@ ObjectKey cluster_of_manifest(const Object& manifest) {
 }  // namespace
 
 kube::json::array read_manifests(Kubectl& kubectl,
-                                 const Object& cluster,
+                                 const kube::json::array& clusters,
                                  std::vector<std::string>& notes,
-                                 bool is_elsewhere) {
+                                 bool everywhere) {
   const auto& management = schema::kOpenBaoCluster.spec.management;
-  if (!flag_at(cluster, management.enabled)) {
+  std::set<ObjectKey> managed;
+  bool takes_accesses = false;
+  for (const auto& one : clusters) {
+    if (flag_at(one.get_object(), management.enabled)) {
+      managed.insert(kube::key_of(one.get_object()));
+      takes_accesses |= at(one.get_object(), management.access).is_object();
+    }
+  }
+  if (managed.empty()) {
     return {};
   }
   std::vector<Call> calls{{{"get", full_name(kube::kOpenBaoConfigurations), "--output=json"}}};
-  if (is_elsewhere) {
-    calls.front() = {{"get",
-                      full_name(kube::kOpenBaoConfigurations),
-                      "--output=json",
-                      "--namespace=" + kube::key_of(cluster).namespace_}};
+  if (everywhere) {
+    calls.front() = {
+        {"get", full_name(kube::kOpenBaoConfigurations), "--all-namespaces", "--output=json"}};
   }
-  if (at(cluster, management.access).is_object()) {
+  if (takes_accesses) {
     calls.push_back(
         {{"get", full_name(kube::kOpenBaoAccesses), "--all-namespaces", "--output=json"}});
   }
@@ -57,7 +64,7 @@ kube::json::array read_manifests(Kubectl& kubectl,
       continue;
     }
     for (const auto& item : kube::array_at(list.get_object(), {"items"})) {
-      if (item.is_object() && cluster_of_manifest(item.get_object()) == kube::key_of(cluster)) {
+      if (item.is_object() && managed.contains(cluster_of_manifest(item.get_object()))) {
         found.push_back(item);
       }
     }

@@ -7,12 +7,12 @@
 
 namespace baokeeper::plugin {
 
-/// Asks nothing about a cluster that takes no manifests. `notes` gets what could not be listed.
-/// `is_elsewhere`: the cluster may not be in the namespace that kubectl takes.
+/// Asks nothing about clusters that take no manifests. `notes` gets what could not be listed.
+/// `everywhere`: the clusters are those of all namespaces.
 kube::json::array read_manifests(Kubectl& kubectl,
-                                 const Object& cluster,
+                                 const kube::json::array& clusters,
                                  std::vector<std::string>& notes,
-                                 bool is_elsewhere = false);
+                                 bool everywhere = false);
 
 struct Manifests {
   std::int64_t ready = 0;

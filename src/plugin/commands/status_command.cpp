@@ -133,7 +133,8 @@ std::optional<Seen> look(World& world, const Request& request) {
   } else {
     seen.notes.push_back(explain(answers[1], "read the pods", seen.flags));
   }
-  seen.manifests = judge_manifests(read_manifests(world.kubectl, seen.cluster, seen.notes));
+  seen.manifests = judge_manifests(
+      read_manifests(world.kubectl, kube::json::array(1, seen.cluster), seen.notes));
   seen.now = world.now();
   return seen;
 }

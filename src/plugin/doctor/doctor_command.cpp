@@ -184,11 +184,9 @@ int run_doctor(World& world, const Request& request) {
       answers[3],
       "clusters",
       look_at_clusters(clusters, answers[4].ok() ? &classes : nullptr, flags, everywhere));
-  for (const auto& cluster : clusters) {
-    std::vector<std::string> notes;
-    const array manifests = read_manifests(world.kubectl, cluster.get_object(), notes, everywhere);
-    std::ranges::move(look_at_manifests(manifests, notes), std::back_inserter(all));
-  }
+  std::vector<std::string> notes;
+  const array manifests = read_manifests(world.kubectl, clusters, notes, everywhere);
+  std::ranges::move(look_at_manifests(manifests, notes), std::back_inserter(all));
   world.out << findings_text(all, world.style);
   const auto broken = std::count_if(
       all.begin(), all.end(), [](const Finding& one) { return one.grade == Grade::Broken; });

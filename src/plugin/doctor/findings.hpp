@@ -48,7 +48,7 @@ Findings look_at_clusters(const kube::json::array& clusters,
                           const kube::json::array* storage_classes,
                           const std::string& flags,
                           bool everywhere);
-/// The accesses and configurations of one cluster. `notes`: what could not be listed.
+/// Accesses and configurations. `notes`: what could not be listed.
 Findings look_at_manifests(const kube::json::array& objects, const std::vector<std::string>& notes);
 /// This computer's clock beside the API server's, and that of the operator's node.
 Findings look_at_clocks(Time here, Time server, const kube::json::array& leases);

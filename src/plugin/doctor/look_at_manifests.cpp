@@ -1,5 +1,5 @@
-// What the accesses and configurations of a cluster say. A right that is withdrawn and still works
-// counts as broken. Pure.
+// What the accesses and configurations of the clusters say. A right that is withdrawn and still
+// works counts as broken. Pure.
 #include "../access/manifests.hpp"
 #include "findings.hpp"
 

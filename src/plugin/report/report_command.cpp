@@ -174,7 +174,8 @@ std::optional<Gathered> gather(World& world, const Request& request) {
     }
   }
   std::vector<std::string> unlisted;
-  for (const auto& manifest : read_manifests(world.kubectl, all.cluster, unlisted)) {
+  for (const auto& manifest :
+       read_manifests(world.kubectl, kube::json::array(1, all.cluster), unlisted)) {
     all.manifests.emplace_back(redacted_object(manifest.get_object()));  // status.txt quotes it
   }
   for (const std::string& line : unlisted) {
