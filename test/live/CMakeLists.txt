@@ -49,7 +49,7 @@ set_tests_properties(live_configuration PROPERTIES
   LABELS live TIMEOUT 1200 SKIP_RETURN_CODE 77 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
 
 foreach(story engines recipes configuration_recipes edit_is_sent read_back left_alone one_item references answers generated intermediate
-              rate_limit made_once remembered several public_forms taking_over withdrawn offboarding issued random_withdrawals moving random_changes access export earlier_operator last_release
+              rate_limit made_once remembered several public_forms taking_over withdrawn offboarding issued resumed_scan random_withdrawals moving random_changes access export earlier_operator last_release
               left_before)
   add_test(NAME live_${story} COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/management/${story}_test.py)
   set_tests_properties(live_${story} PROPERTIES

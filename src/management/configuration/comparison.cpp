@@ -150,16 +150,22 @@ bool add_duties(Comparison& run) {
 }  // namespace
 
 async::Task<Result<bool>> has_other_spelling(Comparison& run, Place item) {
-  if (!run.owners.has_other_spelling(item) || item.kind != Kind::Write) {
-    co_return item.kind == Kind::Policy&& run.owners.has_other_spelling(item);
+  if (!run.owners.has_other_spelling(item)) {
+    co_return false;
+  }
+  if (item.kind != Kind::Write) {
+    co_return item.kind == Kind::Policy;
   }
   const auto mounts = co_await run.mounts_of(item);
   if (!mounts) {
     co_return mounts.is(ErrorKind::NotFound) ? Result<bool>(false) : mounts.error();
   }
   const Mount* mount = (*mounts)->serving(item.name);
-  if (mount == nullptr || !ignores_case(*mount, item.name) || mount->type() != "ldap") {
-    co_return mount != nullptr&& ignores_case(*mount, item.name);
+  if (mount == nullptr || !ignores_case(*mount, item.name)) {
+    co_return false;
+  }
+  if (mount->type() != "ldap") {
+    co_return true;
   }
   const auto config = co_await run.pass.find(item.root() + mount->path + "/config");
   CO_RETURN_IF_ERROR(config);
