@@ -1,5 +1,5 @@
 // Whether one field of a role has become narrower. A list is no narrower if each former entry is
-// still within one of its entries: the same one, a glob, or a larger network.
+// still within one of its entries: the same one, a glob, or networks that cover it.
 #include "../configuration/decide_traits.hpp"
 #include "duty.hpp"
 
@@ -9,6 +9,7 @@
 #include <arpa/inet.h>
 #include <array>
 #include <charconv>
+#include <fnmatch.h>
 #include <ranges>
 
 namespace baokeeper::management {
@@ -23,13 +24,19 @@ constexpr std::string_view kRestrictions =
 
 /// Each statement or certificate by itself, however they are spread over a text or a list.
 std::set<std::string> entries_of(std::string_view field, const value& shown) {
-  const std::string_view separator = field == "certificate"           ? "-----BEGIN"
+  const bool is_pem = field == "certificate";
+  const std::string_view separator = is_pem                           ? "-----BEGIN"
                                      : field.ends_with("_statements") ? ";"
                                                                       : "\n";
   std::set<std::string> entries;
   for (const std::string& word : words_of(shown)) {
-    for (const auto part : std::views::split(word, separator)) {
-      entries.insert(trimmed(std::string_view(part)));
+    for (const auto part : std::views::split(word, separator) | std::views::drop(is_pem ? 1 : 0)) {
+      std::string entry = trimmed(std::string_view(part));
+      if (is_pem) {  // comments and the ends of lines are no part of it
+        entry = entry.substr(0, entry.find("-----END"));
+        std::erase_if(entry, [](char letter) { return letter <= ' '; });
+      }
+      entries.insert(std::move(entry));
     }
   }
   entries.erase("");
@@ -51,23 +58,48 @@ std::string prefix_of(std::string_view network) {
   return (is_v6 ? "6" : "4") + fmt::format("{:08b}", fmt::join(bytes, "")).substr(0, length);
 }
 
-bool is_within_network(std::string_view outer, std::string_view inner) {
-  return !prefix_of(outer).empty() && prefix_of(inner).starts_with(prefix_of(outer));
+bool is_within_networks(std::string_view network, const std::set<std::string>& networks) {
+  std::vector<std::string> prefixes;
+  std::ranges::transform(networks, std::back_inserter(prefixes), prefix_of);
+  std::erase(prefixes, "");
+  for (std::vector open{prefix_of(network)}; !open.empty();) {
+    const std::string part = std::move(open.back());
+    open.pop_back();
+    if (std::ranges::any_of(prefixes, [&](const auto& one) { return part.starts_with(one); })) {
+      continue;
+    }
+    if (part.empty() ||
+        std::ranges::none_of(prefixes, [&](const auto& one) { return one.starts_with(part); })) {
+      return false;
+    }
+    open.insert(open.end(), {part + '0', part + '1'});  // smaller ones may cover its halves
+  }
+  return true;
 }
 
 bool keeps_all(std::string_view field, const value& was, const value& is, bool has_globs) {
   const std::set<std::string> now = entries_of(field, is);
   return std::ranges::all_of(entries_of(field, was), [&](const std::string& former) {
-    return std::ranges::any_of(now, [&](const std::string& entry) {
-      return entry == former || (has_globs && fits_glob(entry, former)) ||
-             (field.contains("cidr") && is_within_network(entry, former));
-    });
+    const auto admits = [&former](const std::string& entry) { return fits_glob(entry, former); };
+    return now.contains(former) || (has_globs && std::ranges::any_of(now, admits)) ||
+           (field.contains("cidr") && is_within_networks(former, now));
+  });
+}
+
+bool adds_a_denial(std::string_view field, const value& was, const value& is) {
+  const std::set<std::string> former = entries_of(field, was);
+  return std::ranges::any_of(entries_of(field, is), [&former](const std::string& statement) {
+    const std::string text = folded(statement);
+    return !former.contains(statement) && (text.starts_with("revoke") || text.starts_with("deny"));
   });
 }
 
 bool admits_no_fewer(std::string_view field, const value& was, const value& is, bool has_globs) {
   if (was.is_number() && is.is_number()) {
     return !is_zero(was) && was.to_number<double>() <= is.to_number<double>();
+  }
+  if (is_zero(was) && field.contains("cidr")) {
+    return keeps_all(field, kube::json::array{"0.0.0.0/0", "::/0"}, is, false);
   }
   if (!was.is_object() || !is.is_object()) {
     return !is_zero(was) && keeps_all(field, was, is, has_globs);
@@ -82,14 +114,11 @@ bool admits_no_fewer(std::string_view field, const value& was, const value& is, 
 }  // namespace
 
 bool fits_glob(std::string_view glob, std::string_view text) {
-  const bool any_start = glob.starts_with('*');
-  glob.remove_prefix(any_start ? 1 : 0);
-  const bool any_end = glob.ends_with('*');
-  glob.remove_suffix(any_end ? 1 : 0);
-  return any_start && any_end ? text.find(glob) != std::string_view::npos
-         : any_start          ? text.ends_with(glob)
-         : any_end            ? text.starts_with(glob)
-                              : text == glob;
+  std::string pattern;
+  for (const char letter : glob) {
+    pattern.append(std::string_view("?[\\").contains(letter) ? "\\" : "").push_back(letter);
+  }
+  return fnmatch(pattern.c_str(), std::string(text).c_str(), 0) == 0;
 }
 
 bool takes_something(const Duty& duty, std::string_view field, const kube::Object& now) {
@@ -117,7 +146,8 @@ bool takes_something(const Duty& duty, std::string_view field, const kube::Objec
     return !is_zero(is) && !admits_no_fewer(field, was, is, has_globs);
   }
   if (was.is_array() || is.is_array() || field == "certificate") {
-    return !keeps_all(field, was, is, has_globs);
+    return !keeps_all(field, was, is, has_globs) ||
+           (field.ends_with("_statements") && adds_a_denial(field, was, is));
   }
   return !field.ends_with("_selector") || !is_zero(was);
 }

@@ -67,7 +67,7 @@ Loss decide_loss(const Duty& duty, kube::Object now);
 std::string tag_of(const Place& secret_id);
 
 // decide_narrowing.cpp
-/// As OpenBao takes a star, at either end.
+/// As in OpenBao, only a star is special, and it may stand anywhere.
 bool fits_glob(std::string_view glob, std::string_view text);
 /// Whether that field of the role admits or gives less in `now` than before.
 bool takes_something(const Duty& duty, std::string_view field, const kube::Object& now);

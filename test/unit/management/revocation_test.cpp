@@ -25,7 +25,14 @@ bool revokes(const Duty& duty, std::string_view now, std::string_view token) {
 }
 
 TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
-  const std::array<std::array<std::string_view, 2>, 14> wider{{
+  const std::array<std::array<std::string_view, 2>, 18> wider{{
+      {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["0.0.0.0/0", "::/0"]})"},
+      {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
+       R"({"token_bound_cidrs": ["10.0.0.0/9", "10.128.0.0/10", "10.192.0.0/10"]})"},
+      {R"({"certificate": "-----BEGIN A\nx\ny\n-----END A\n"})",
+       R"({"certificate": "# Ours\r\n-----BEGIN A\r\nxy\r\n-----END A\r\n# The end"})"},
+      {R"({"bound_claims": {"t": "heads/*n"}, "bound_claims_type": "glob"})",
+       R"({"bound_claims": {"t": "h*n"}, "bound_claims_type": "glob"})"},
       {R"({"token_policies": ["a"]})", R"({"token_policies": ["A"]})"},
       {R"({"token_bound_cidrs": ["172.30.0.0/16", "10.1.2.3"]})",
        R"({"token_bound_cidrs": ["172.16.0.0/12", "10.0.0.0/8"]})"},
@@ -53,7 +60,12 @@ TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
 }
 
 TEST(Loss, ConcernsAllWhereNoTokenShowsIt) {
-  const std::array<std::array<std::string_view, 2>, 9> narrower{{
+  const std::array<std::array<std::string_view, 2>, 12> narrower{{
+      {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["0.0.0.0/0"]})"},
+      {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
+       R"({"token_bound_cidrs": ["10.0.0.0/9", "10.128.0.0/10"]})"},
+      {R"({"creation_statements": ["GRANT a TO b;"]})",
+       R"({"creation_statements": ["GRANT a TO b;", "revoke a FROM b;"]})"},
       {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
        R"({"token_bound_cidrs": ["10.0.0.0/9", "::/0"]})"},
       {R"({"certificate": "-----BEGIN A\n-----BEGIN B"})", R"({"certificate": "-----BEGIN B"})"},
@@ -68,6 +80,15 @@ TEST(Loss, ConcernsAllWhereNoTokenShowsIt) {
   for (const auto& [before, now] : narrower) {
     EXPECT_TRUE(decide_loss(duty_at("jwt", "auth/jwt", "role/ci", before), parsed(now)).of_all)
         << now;
+  }
+}
+
+TEST(Glob, TakesAStarAnywhere) {
+  for (const std::string_view glob : {"*", "app-*-prod", "*-a-*", "a*p*p*d", "app-a-prod*"}) {
+    EXPECT_TRUE(fits_glob(glob, "app-a-prod")) << glob;
+  }
+  for (const std::string_view glob : {"", "app-*-test", "*-b-*", "app-a-*-prod", "app-?-prod"}) {
+    EXPECT_FALSE(fits_glob(glob, "app-a-prod")) << glob;
   }
 }
 
