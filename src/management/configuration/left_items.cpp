@@ -27,48 +27,38 @@ std::vector<Line> worth_remembering(const Comparison& run) {
   return kept;
 }
 
-/// Whether `other`, which is not in sync, may be meant to take the place of `line`. No other
-/// failure may keep a right alive.
-bool may_replace(const Line& other, const Line& line) {
-  const auto last_part = [](const Line& one) {
-    return folded(one.name.substr(one.name.rfind('/') + 1));
-  };
-  if (line.kind == Kind::Policy) {
-    return other.applied.empty() ? other.kind == Kind::Policy
-                                 : other.outcome.reason == "PolicyMissing";
-  }
-  const bool takes_its_aliases =
-      line.name.starts_with("identity/") &&
-      other.name.starts_with(line.name.substr(0, line.name.find("/name/")));
-  return other.applied.empty() && other.kind == Kind::Write &&
-         (last_part(other) == last_part(line) || takes_its_aliases);
-}
-
-std::optional<Outcome> why_removal_waits(Comparison& run, const Line& line, std::size_t declared) {
+Problem why_removal_waits(Comparison& run, Line line, std::size_t declared) {
   // A mistake in the same edit may be why the item is no longer there.
-  for (const Line& other : std::span(run.lines).first(declared)) {
-    if (!other.outcome.good() && other.outcome.reason != "UndeclaredChange" &&
-        (!line.grants || may_replace(other, line))) {
-      return told("DeletionWaits",
-                  "It has left the manifest, and is deleted once {} is in sync.",
-                  other.text());
+  for (std::size_t index = 0; index < declared; ++index) {
+    const Line other = run.lines[index];
+    if (other.outcome.good() || other.outcome.reason == "UndeclaredChange") {
+      continue;
+    }
+    const auto replaces = co_await may_replace(run, index, line);
+    CO_REFUSE_IF_ERROR(replaces, "find out what takes its place");
+    if (*replaces) {
+      co_return told("DeletionWaits",
+                     "It has left the manifest, and is deleted once {} is in sync.",
+                     other.text());
     }
   }
   if (const Claim* inside = line.kind == Kind::Mount ? run.owners.write_below(line) : nullptr) {
-    return told("DeletionWaits",
-                "It has left the manifest, and OpenBaoConfiguration {} still declares {}. Remove "
-                "that, or declare the mount again.",
-                inside->configuration,
-                inside->place.text());
+    co_return told(
+        "DeletionWaits",
+        "It has left the manifest, and OpenBaoConfiguration {} still declares {}. Remove "
+        "that, or declare the mount again.",
+        inside->configuration,
+        inside->place.text());
   }
   const auto rest = line.left_at.value_or(api::WallTime()) + kDeletionGrace - run.pass.wall_now();
   if (rest <= rest.zero() || kube::is_deleting(run.declared.object)) {
-    return std::nullopt;
+    co_return std::nullopt;
   }
   run.due = std::min(run.due, run.pass.now() + rest);
-  return told("DeletionWaits",
-              "It has left the manifest, and is deleted after {} s unless another one declares it.",
-              kDeletionGrace.count());
+  co_return told(
+      "DeletionWaits",
+      "It has left the manifest, and is deleted after {} s unless another one declares it.",
+      kDeletionGrace.count());
 }
 
 /// Of an item that no manifest has. `is_deleted`: the operator has deleted it, in other data.
@@ -117,7 +107,7 @@ Problem remove_if_due(Comparison& run,
                       std::size_t declared,
                       std::optional<std::map<Place, Outcome>>& unapproved) {
   line.left_at = line.left_at.value_or(run.pass.wall_now());
-  CO_RETURN_IF_PROBLEM(why_removal_waits(run, line, declared));
+  CO_RETURN_IF_PROBLEM(co_await why_removal_waits(run, line, declared));
   if (!unapproved) {
     auto found = co_await find_unapproved(run);
     CO_REFUSE_IF_ERROR(found, "find out whether its deletion needs an approval");

@@ -42,6 +42,22 @@ class Offboarding(SharedCluster):
         self.assert_state(SECRET["path"], "LeftBehind")
         self.assert_rests()
 
+    def test_a_right_waits_only_for_what_takes_its_place(self):
+        entity = lambda name, login, *policies: write(
+            f"identity/entity/name/{name}", {"policies": list(policies)}, aliases=[{"mount": "auth/userpass", "name": login}])
+        users = [self.user("bob"), self.user("eve"), self.user("carol")]
+        self.policies += [{**READER, "name": "unused"}]
+        self.declare(*users, self.user("dan", "reader"), entity("bob", "bob", "admin"), entity("eve", "eve", "admin"), self.user("alice", "admin"))
+        bobs, eves = self.token_of("bob"), self.token_of("eve")
+        self.policies = [ADMIN, {"name": "renamed", "rules": "misspelt {"}]
+        joins, renamed = entity("carol", "carol", "misspelt"), entity("eva", "eve", "misspelt")
+        self.apply(*users, self.user("dan", "renamed"), joins, renamed, self.user("alice", "admin"))
+        self.wait("bob's token to end", lambda: not self.works(bobs))
+        self.wait("the unused policy to go", lambda: self.read("sys/policies/acl/unused") is None)
+        self.compare()
+        self.assertIn(f"{USERS}/dan", self.assert_state("reader", "DeletionWaits"))
+        self.assertTrue(self.works(eves))
+
     def test_a_restore_brings_nobody_back_but_whom_retain_has_kept(self):
         self.declare(self.user("bob", "reader"), self.user("eve", "reader"))
         token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)

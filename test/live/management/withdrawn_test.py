@@ -161,7 +161,7 @@ class Withdrawn(SharedCluster):
         second = log_in("Root")
         self.assertEqual([is_admin(first), is_admin(second)], [False, True])
         self.declare(*others, group("auth/next", "Root"))
-        self.assertEqual([is_admin(second), is_admin(log_in("Root"))], [False, False])
+        self.assertEqual([self.works(second), is_admin(log_in("Root"))], [False, False])
         self.settle()
         self.assertEqual(self.read(parent["path"])["member_group_ids"], [self.read(GROUP)["id"]])
         self.assert_rests()

@@ -5,19 +5,6 @@
 namespace baokeeper::management {
 namespace {
 
-/// Of a group, an entity or an alias. One that somebody has renamed is still the item.
-Answer read_identity(Comparison& run, Line line) {
-  if (const auto listed = listed_item(line.name); listed && !line.uuid.empty()) {
-    co_return co_await run.pass.find(
-        fmt::format("{}{}/{}", line.root(), listed->folder, line.uuid));
-  }
-  const auto renamed = co_await find_renamed(run, line);
-  if (!renamed || !renamed->empty()) {
-    co_return renamed;
-  }
-  co_return co_await run.pass.find(line.endpoint());
-}
-
 Effect take_rights(Pass& pass, std::string root, kube::Object entity) {
   kube::Object body{{"policies", kube::json::array()}};
   auto done = co_await pass.write(
@@ -33,6 +20,18 @@ Effect take_rights(Pass& pass, std::string root, kube::Object entity) {
 }
 
 }  // namespace
+
+Answer read_identity(Comparison& run, Line line) {
+  if (const auto listed = listed_item(line.name); listed && !line.uuid.empty()) {
+    co_return co_await run.pass.find(
+        fmt::format("{}{}/{}", line.root(), listed->folder, line.uuid));
+  }
+  const auto renamed = co_await find_renamed(run, line);
+  if (!renamed || !renamed->empty()) {
+    co_return renamed;
+  }
+  co_return co_await run.pass.find(line.endpoint());
+}
 
 async::Task<Result<std::optional<Duty>>> duty_of_deletion(Comparison& run,
                                                           Line line,

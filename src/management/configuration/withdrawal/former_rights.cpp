@@ -94,7 +94,8 @@ Problem drop_former_members(Comparison& run, WriteView& view, Line& line) {
       !may_overwrite(view.item, view.line, view.corrects, true)) {
     co_return std::nullopt;
   }
-  auto done = co_await run.pass.remove(view.item.endpoint());
+  auto done =
+      co_await with_duty(run.pass, duty_of(run, view), run.pass.remove(view.item.endpoint()));
   CO_REFUSE_IF_ERROR(done, "delete it with the members of its former alias");
   run.event(view.item,
             {"WriteWarning",

@@ -37,7 +37,13 @@ bool is_administrators_policy(std::string_view rules);
 /// Those of `run.left` without which no administrator that a manifest declares could log in.
 async::Task<Result<std::set<Place>>> find_last_logins(Comparison& run);
 
+// replacement.cpp
+/// Whether the deletion of `line` waits for the declared item with that index, which fails.
+async::Task<Result<bool>> may_replace(Comparison& run, std::size_t index, Line line);
+
 // end_rights.cpp
+/// Of a group, an entity or an alias. One that somebody has renamed is still the item.
+Answer read_identity(Comparison& run, Line line);
 /// The duty that comes with the deletion of that write, if any.
 async::Task<Result<std::optional<Duty>>> duty_of_deletion(Comparison& run,
                                                           Line line,
