@@ -20,10 +20,10 @@ reasons:
       the operator's upgrade. The configuration stays Ready.
     do: Delete the item in OpenBao, or declare it with a `deletionPolicy` and remove it again.
   Revoking:
-    under: [OpenBaoAccess, OpenBaoConfiguration]
-    means: A role or user is deleted or has lost a right, and the operator revokes the tokens or leases that still have it.
+    under: [OpenBaoAccess, OpenBaoConfiguration, Degraded=True]
+    means: A role or user is deleted or has lost a right, and the operator revokes the tokens or leases that still have it. Where the manifest is deleted, the cluster says so.
   RevocationFailed:
-    under: [OpenBaoAccess, OpenBaoConfiguration, Event]
+    under: [OpenBaoAccess, OpenBaoConfiguration, Degraded=True, Event]
     means: OpenBao has refused to list, look up or revoke them, so they may still work. The operator tries again until it succeeds.
     do: Mend what the message names, such as a database that does not answer.
   NotRevocable:

@@ -199,6 +199,14 @@ void count_not_ready(Pass& pass, telemetry::Metrics& metrics) {
   }
 }
 
+void tell_of_ownerless_duties(Pass& pass) {
+  const auto problem =
+      problem_of_ownerless(pass.memory.revocation, pass.services.declarations, pass.cluster->key);
+  if (std::exchange(pass.memory.revocation.ownerless, problem) != problem) {
+    pass.services.has_news(pass.cluster->key);
+  }
+}
+
 runtime::ControllerOptions for_revocations(runtime::ControllerOptions options) {
   options.name = "openbaocluster-revocations";
   return options;
@@ -294,12 +302,21 @@ async::Task<Result<runtime::Requeue>> Reconciler::reconcile(ClusterKey key) {
   }
   Pass pass(services_, *memory, std::move(cluster).value());
   const auto done = co_await run_pass(pass);
+  tell_of_ownerless_duties(pass);
   // The workload controller drops the metrics of a cluster that is deleted.
   if (!pass.cluster->deleting && pass.cluster_digest() != 0) {
     count_not_ready(pass, metrics_);
   }
   CO_RETURN_IF_ERROR(done);
   co_return runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));
+}
+
+Result<std::optional<api::Problem>> Reconciler::open_revocation(const ClusterKey& key) const {
+  const auto known = memories_.find(key);
+  if (known == memories_.end() || !known->second->revocation.loaded) {
+    return make_error(ErrorKind::NotFound, "the operator has not read what it has to revoke");
+  }
+  return problem_of_ownerless(known->second->revocation, services_.declarations, key);
 }
 
 async::Task<Result<runtime::Requeue>> Reconciler::revoke(ClusterKey key) {
@@ -318,6 +335,7 @@ async::Task<Result<runtime::Requeue>> Reconciler::revoke(ClusterKey key) {
     co_return runtime::Requeue::done();  // the first comparison afterwards wakes it
   }
   co_await carry_out_duties(pass);
+  tell_of_ownerless_duties(pass);
   co_return memory->revocation.duties.empty() || pass.next == async::TimePoint::max()
       ? runtime::Requeue::done()
       : runtime::Requeue::after(std::max<async::Duration>(pass.next - pass.now(), {}));

@@ -110,6 +110,9 @@ std::string next_step(const Object& cluster, const View& view, const std::string
            "has: " +
            command_for("backups", view.name, flags);
   }
+  if (degraded == "Revoking") {
+    return "wait until the operator has revoked the tokens. They work until then.";
+  }
   if (degraded == "NodeNotResponding") {
     return "bring back the node that is named above, or go on without it: " +
            manual_page("docs/runbooks/node-gone.md");

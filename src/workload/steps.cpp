@@ -90,6 +90,7 @@ constexpr Step kReconcileSteps[] = {
     {.run = step_end_shared_login},
     {.run = step_replication},
     {.run = step_connection_copies},
+    {.run = step_revocations, .primary_only = true},
 };
 
 /// These run however the others ended.

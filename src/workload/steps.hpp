@@ -127,6 +127,8 @@ async::Task<Next> step_clients_admitted(Pass& pass);
 async::Task<Next> step_copy_isolated(Pass& pass);
 /// Reports mounts that cannot reach their identity provider or database, or review tokens.
 async::Task<Next> step_mounts(Pass& pass);
+/// Reports a revocation whose manifest is deleted.
+async::Task<Next> step_revocations(Pass& pass);
 /// Promotes and demotes, so that exactly the servers of spec.replicas vote.
 async::Task<Next> step_votes(Pass& pass);
 /// Revokes the login with which mounts and votes were read.

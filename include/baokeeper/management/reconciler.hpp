@@ -4,6 +4,7 @@
 // everything in Services outlives it; it outlives run(). Reactor thread only.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/management/declarations.hpp"
 #include "baokeeper/resources/inputs.hpp"
 #include "baokeeper/runtime/controller.hpp"
@@ -24,6 +25,8 @@ struct Services : servers::Sources {
   /// How long a cluster that another installation has just let go is still left alone.
   std::function<async::Duration(const ClusterKey&)> handover;
   std::function<void(status::Notice)> notify;
+  /// open_revocation() may give something else for this cluster.
+  std::function<void(const ClusterKey&)> has_news;
 };
 
 struct Memory;
@@ -51,6 +54,9 @@ class Reconciler {
   std::uint64_t passes() const { return controller_.started() + revocations_.started(); }
   /// The cluster or one of its objects has changed in `store`.
   void changed(const ClusterKey& key, const kube::Resource& resource);
+  /// One that no manifest shows, for the status of the cluster. An error as long as that is
+  /// unknown.
+  Result<std::optional<api::Problem>> open_revocation(const ClusterKey& key) const;
 
  private:
   bool has_listed() const;

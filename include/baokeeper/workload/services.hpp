@@ -1,6 +1,7 @@
 // What a workload pass works with. References to services that outlive every task.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/api/server_names.hpp"
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/bao/client.hpp"
@@ -59,6 +60,8 @@ struct Services {
   /// True while this process may write: it is the leader. Asked before every write.
   std::function<bool()> may_write;
   ImageChecks* images;  // never null
+  /// A revocation whose manifest is deleted. An error as long as that is unknown.
+  std::function<Result<std::optional<api::Problem>>(const ClusterKey&)> open_revocation;
 };
 
 }  // namespace baokeeper::workload

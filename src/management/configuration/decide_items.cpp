@@ -279,8 +279,10 @@ Outcome summary(const std::vector<Line>& lines) {
                 "has {} with that state, and says why.",
                 count);
   }
-  const std::string more = count > 1 ? fmt::format(" status.items has {} more.", count - 1) : "";
-  return told(first->outcome.reason, "{}: {}{}", first->text(), first->outcome.message, more);
+  // The message may end with a command.
+  const std::string more =
+      count > 1 ? fmt::format(" (and {} more in status.items)", count - 1) : "";
+  return told(first->outcome.reason, "{}{}: {}", first->text(), more, first->outcome.message);
 }
 
 }  // namespace baokeeper::management

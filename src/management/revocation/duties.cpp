@@ -19,15 +19,20 @@ std::string duty_path(std::string_view id) {
   return fmt::format("{}/revocations/{}", api::kRecordsMount, id);
 }
 
+ObjectKey access_of(const Duty& duty) {
+  const std::size_t slash = duty.access.find('/');
+  return {duty.access.substr(0, slash), duty.access.substr(slash + 1)};
+}
+
+bool is_pending(const OpenDuty& open) { return !open.is_carried_out() && !open.duty.unhurried; }
+
 void compare_its_object(Pass& pass, const Duty& duty) {
   Memory& memory = pass.memory;
   // The item may have moved to another one, which then has said the same.
   for (auto& [name, one] : memory.configurations) {
     one.is_outdated |= name == duty.configuration || one.shows_duties;
   }
-  const std::size_t slash = duty.access.find('/');
-  const auto entry =
-      memory.access.entries.find({duty.access.substr(0, slash), duty.access.substr(slash + 1)});
+  const auto entry = memory.access.entries.find(access_of(duty));
   if (entry != memory.access.entries.end()) {
     entry->second.is_outdated = true;
   }
@@ -233,10 +238,31 @@ Outcome with_duties(Outcome outcome, const std::vector<const OpenDuty*>& duties)
                                                                : outcome.and_also(std::move(own));
 }
 
+std::optional<api::Problem> problem_of_ownerless(const RevocationMemory& memory,
+                                                 const Declarations& declared,
+                                                 const ClusterKey& cluster) {
+  const OpenDuty* worst = nullptr;
+  for (const auto& [id, open] : memory.duties) {
+    const ObjectKey configuration{cluster.namespace_, open->duty.configuration};
+    if (is_pending(*open) && (worst == nullptr || worst->problem.empty()) &&
+        declared.find(kube::kOpenBaoConfigurations, configuration) == nullptr &&
+        declared.find(kube::kOpenBaoAccesses, access_of(open->duty)) == nullptr) {
+      worst = open.get();
+    }
+  }
+  if (worst == nullptr) {
+    return std::nullopt;
+  }
+  const Duty& duty = worst->duty;
+  const Outcome outcome = outcome_of(duty, worst->problem);
+  return api::Problem{
+      outcome.reason,
+      fmt::format("The manifest of {}{} is deleted. {}", duty.root(), duty.role, outcome.message)};
+}
+
 std::size_t count_pending(const RevocationMemory& memory) {
-  return std::ranges::count_if(memory.duties, [](const auto& one) {
-    return !one.second->is_carried_out() && !one.second->duty.unhurried;
-  });
+  return std::ranges::count_if(memory.duties,
+                               [](const auto& one) { return is_pending(*one.second); });
 }
 
 }  // namespace baokeeper::management

@@ -30,6 +30,10 @@ void release_duties(Pass& pass, const OpenDuties& duties);
 
 /// Adds what status says of these duties. A failure weighs most, then a revocation that runs.
 Outcome with_duties(Outcome outcome, const std::vector<const OpenDuty*>& duties);
+/// For the cluster's status: the duties that no object shows, because theirs is gone.
+std::optional<api::Problem> problem_of_ownerless(const RevocationMemory& memory,
+                                                 const Declarations& declared,
+                                                 const ClusterKey& cluster);
 /// Those that are not carried out, and whose tokens still have a right.
 std::size_t count_pending(const RevocationMemory& memory);
 

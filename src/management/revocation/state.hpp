@@ -5,6 +5,8 @@
 #include "../access/state.hpp"
 #include "duty.hpp"
 
+#include "baokeeper/api/problem.hpp"
+
 #include <array>
 #include <memory>
 
@@ -51,6 +53,7 @@ struct RevocationMemory {
   /// The scan of tokens, and one of leases. A large one of either kind holds up none of the other.
   std::array<std::optional<Scan>, 2> scans;
   async::TimePoint unhurried_from{};
+  std::optional<api::Problem> ownerless;  // as the cluster has last been told
 };
 
 }  // namespace baokeeper::management

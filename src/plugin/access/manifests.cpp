@@ -6,6 +6,7 @@
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 
+#include <algorithm>
 #include <array>
 #include <set>
 
@@ -86,6 +87,11 @@ std::string Manifests::summary() const {
   return text;
 }
 
+bool keeps_a_right(const Warning& manifest) {
+  return manifest.reason == "Revoking" || manifest.reason == "RevocationFailed" ||
+         manifest.reason == "DeletionNeedsApproval";
+}
+
 Manifests judge_manifests(const kube::json::array& objects) {
   Manifests all;
   for (const auto& item : objects) {
@@ -113,6 +119,8 @@ Manifests judge_manifests(const kube::json::array& objects) {
       all.failing.push_back(std::move(warning));
     }
   }
+  std::ranges::sort(
+      all.failing, {}, [](const Warning& one) { return std::pair(!keeps_a_right(one), one.type); });
   return all;
 }
 

@@ -14,11 +14,14 @@ kube::json::array read_manifests(Kubectl& kubectl,
                                  std::vector<std::string>& notes,
                                  bool everywhere = false);
 
+/// Whether a right that it has withdrawn still works.
+bool keeps_a_right(const Warning& manifest);
+
 struct Manifests {
   std::int64_t ready = 0;
   std::int64_t waiting = 0;      // they need nobody
   std::int64_t turned_away = 0;  // the cluster does not allow their namespace
-  std::vector<Warning> failing;
+  std::vector<Warning> failing;  // those that keep a right come first
   std::vector<Warning> lasting;  // they are Ready, and OpenBao still has what has left them
 
   /// "3 Ready, 1 not Ready"; "" where there are none.

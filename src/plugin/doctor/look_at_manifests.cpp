@@ -12,17 +12,12 @@ Findings look_at_manifests(const kube::json::array& objects,
   Findings found;
   for (const auto* some : {&all.failing, &all.lasting}) {
     for (const Warning& one : *some) {
-      const bool keeps_right = one.reason == "Revoking" || one.reason == "RevocationFailed" ||
-                               one.reason == "DeletionNeedsApproval";
-      found.push_back({keeps_right ? Grade::Broken : Grade::Look,
+      found.push_back({keeps_a_right(one) ? Grade::Broken : Grade::Look,
                        "manifests",
                        one.type + ", " + std::string(one.reason) + ": " + one.message,
                        {}});
     }
   }
-  std::ranges::sort(found, {}, [](const Finding& one) {
-    return std::pair(one.grade != Grade::Broken, one.words);
-  });
   if (found.size() > kMostShown) {
     const std::size_t more = found.size() - kMostShown;
     found.resize(kMostShown);

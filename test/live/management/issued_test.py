@@ -122,8 +122,12 @@ class Issued(SharedCluster):
         with world.without_operator():
             self.configuration.merge(metadata={"finalizers": None})
             self.configuration.remove()
-            self.ask("DELETE", "sys/policies/acl/denied")
+        degraded = lambda: next(one for one in self.vault.get()["status"]["conditions"] if one["type"] == "Degraded")
+        self.wait("the cluster to say so", lambda: degraded()["reason"] == "RevocationFailed")
+        self.assertIn(ROLE, degraded()["message"])
+        self.ask("DELETE", "sys/policies/acl/denied")
         self.wait("the token to end", lambda: not self.works(token))
+        self.wait("the cluster to be well", lambda: degraded()["status"] == "False")
         self.declare(retained("reader"))
         self.restore(snapshot)
         self.configuration.wait_reason("RevocationFailed", 30)

@@ -9,8 +9,8 @@ namespace {
 
 Outcome alias_taken(std::string_view alias, std::string_view holder) {
   return told("AliasTaken",
-              "The alias {} belongs to {}, which may be disabled or have an MFA key. Declare that "
-              "one in this item's place, merge the two, or delete its alias.",
+              "The alias {} belongs to {}. Declare that one in this item's place, or delete its "
+              "alias in OpenBao.",
               alias,
               holder);
 }
