@@ -122,7 +122,7 @@ class Issued(SharedCluster):
         with world.without_operator():
             self.configuration.merge(metadata={"finalizers": None})
             self.configuration.remove()
-        degraded = lambda: next(one for one in self.vault.get()["status"]["conditions"] if one["type"] == "Degraded")
+        degraded = lambda: self.vault.condition("Degraded")
         self.wait("the cluster to say so", lambda: degraded()["reason"] == "RevocationFailed")
         self.assertIn(ROLE, degraded()["message"])
         self.ask("DELETE", "sys/policies/acl/denied")
