@@ -73,7 +73,8 @@ class Configurations(StoreStory):
         entries = [json.loads(line) for line in lines if line.startswith('{"time"') and '"type":"request"' in line]
         own = lambda entry: "jwt-operator-configuration" in entry.get("auth", {}).get("display_name", "")
         requests = [entry["request"] for entry in entries if own(entry) and entry["request"]["operation"] in ("create", "update", "delete")]
-        return [one["path"] for one in requests if not one["path"].startswith(("openbao-operator-records/", "openbao-operator-key/hmac/", "auth/token/lookup"))]
+        paths = [one["path"] for one in requests if not one["path"].endswith("/secret-id-accessor/lookup")]
+        return [path for path in paths if not path.startswith(("openbao-operator-records/", "openbao-operator-key/hmac/", "auth/token/lookup"))]
 
     def compare(self):
         """Gives how many entries a whole comparison adds to the Raft log. The misspelt item comes last, and shows its end."""

@@ -23,6 +23,7 @@ from test.live.management.fields.server import Json, Refused, Server
 ITEMS_IN_A_CONFIGURATION = 100
 MARK = "round-of-"
 ALL_CONFIGURATIONS = "openbao-operator-records/" + hashlib.sha256(b"#configurations").hexdigest()
+DUTIES = "openbao-operator-records/revocations/"
 READING = ("read", "list", "help", "scan")
 
 
@@ -153,18 +154,20 @@ class Walk:
         marks = {path for path in written if MARK in path}
         if len(marks) != len(groups):
             raise AssertionError(f"the audit log shows {len(marks)} of {len(groups)} writes that were certainly made")
-        for path in written - marks:
-            walker = next((one for one in walkers if one.place.is_at(path)), None)
+        # A duty to revoke is stored right before each try, and counts as a part of it.
+        duties = {path: following for path, following in reversed(list(itertools.pairwise(written))) if path.startswith(DUTIES)}
+        for path in set(written) - marks:
+            walker = next((one for one in walkers if one.place.is_at(duties.get(path, path))), None)
             if walker is None or walker.line.get("state") != "RefusedByOpenBao":
                 self._note("it is written at rest", walker.probe if walker else path, step, path)
 
-    def _written_paths(self) -> set[str]:
+    def _written_paths(self) -> list[str]:
         # The first and the last line may be parts of one.
         lines = [line for line in self._audit_log.read_text().split("\n")[:-1] if line.startswith('{"time"')]
         requests = [json.loads(line)["request"] for line in lines if '"type":"request"' in line[:80]]
-        return {
+        return [
             one["path"] for one in requests if one["operation"] not in READING and not one["path"].endswith(("/login", "/hmac/records"))
-        }
+        ]
 
     def _judge(self, step: judge.Step, walkers: list[Walker]) -> None:
         self._server.reconnect()
