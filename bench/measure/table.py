@@ -37,6 +37,7 @@ ORDER = [
     "handover",
     "worst-day",
     "access",
+    "revocation",
     "image",
     "build",
     "reconcile",
