@@ -25,7 +25,7 @@ reasons:
   RevocationFailed:
     under: [OpenBaoAccess, OpenBaoConfiguration, Degraded=True, Event]
     means: OpenBao has refused to list, look up or revoke them, so they may still work. The operator tries again until it succeeds.
-    do: Mend what the message names, such as a database that does not answer.
+    do: Mend what the message names, such as a database that does not answer. If its account is gone already, end the lease with `bao lease revoke -force -prefix`.
   NotRevocable:
     under: [OpenBaoAccess, OpenBaoConfiguration, Event]
     means: Batch tokens or certificates may still have a right that Git has withdrawn. The message says when the last one ends. The object stays Ready.

@@ -22,19 +22,46 @@ constexpr std::string_view kRestrictions =
     "bound_* token_bound_cidrs secret_id_* allowed_* audience num_uses token_num_uses "
     "bind_secret_id token_strictly_bind_ip";
 
+constexpr std::string_view kDenials =
+    "revoke 'revoke deny noinherit nologin nosuperuser nocreatedb nocreaterole noreplication "
+    "nobypassrls";
+
+bool is_space(char letter) { return std::string_view(" \t\r\n").contains(letter); }
+
+/// Without comments, and with one space for each gap. What is quoted stays as it is.
+std::string plain_sql(std::string_view text) {
+  std::string plain;
+  while (!text.empty()) {
+    const auto up_to = [text](std::string_view end, std::size_t from) {
+      return std::min(text.find(end, from), text.size() - end.size()) + end.size();
+    };
+    // MySQL runs a comment that begins with an exclamation mark.
+    const std::size_t gap = text.starts_with("--")                               ? up_to("\n", 2)
+                            : text.starts_with("/*") && !text.starts_with("/*!") ? up_to("*/", 2)
+                            : is_space(text.front())                             ? 1
+                                                                                 : 0;
+    const bool is_quote = std::string_view("'\"`").contains(text.front());
+    const std::size_t length = gap > 0 ? gap : is_quote ? up_to(text.substr(0, 1), 1) : 1;
+    plain += gap == 0 ? text.substr(0, length) : plain.ends_with(' ') ? "" : " ";
+    text.remove_prefix(length);
+  }
+  return plain;
+}
+
 /// Each statement or certificate by itself, however they are spread over a text or a list.
 std::set<std::string> entries_of(std::string_view field, const value& shown) {
   const bool is_pem = field == "certificate";
-  const std::string_view separator = is_pem                           ? "-----BEGIN"
-                                     : field.ends_with("_statements") ? ";"
-                                                                      : "\n";
+  const bool is_sql = field.ends_with("_statements");
+  const std::string_view separator = is_pem ? "-----BEGIN" : is_sql ? ";" : "\n";
   std::set<std::string> entries;
   for (const std::string& word : words_of(shown)) {
     for (const auto part : std::views::split(word, separator) | std::views::drop(is_pem ? 1 : 0)) {
-      std::string entry = trimmed(std::string_view(part));
+      // OpenBao, too, ends a statement at a semicolon within a comment.
+      const std::string_view text(part);
+      std::string entry = trimmed(is_sql ? plain_sql(text) : text);
       if (is_pem) {  // comments and the ends of lines are no part of it
         entry = entry.substr(0, entry.find("-----END"));
-        std::erase_if(entry, [](char letter) { return letter <= ' '; });
+        std::erase_if(entry, is_space);
       }
       entries.insert(std::move(entry));
     }
@@ -90,7 +117,10 @@ bool adds_a_denial(std::string_view field, const value& was, const value& is) {
   const std::set<std::string> former = entries_of(field, was);
   return std::ranges::any_of(entries_of(field, is), [&former](const std::string& statement) {
     const std::string text = folded(statement);
-    return !former.contains(statement) && (text.starts_with("revoke") || text.starts_with("deny"));
+    return !former.contains(statement) &&
+           std::ranges::any_of(std::views::split(text, ' '), [](const auto& word) {
+             return is_one_of(std::string_view(word), kDenials);
+           });
   });
 }
 

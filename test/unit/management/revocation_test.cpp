@@ -25,7 +25,9 @@ bool revokes(const Duty& duty, std::string_view now, std::string_view token) {
 }
 
 TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
-  const std::array<std::array<std::string_view, 2>, 18> wider{{
+  const std::array<std::array<std::string_view, 2>, 19> wider{{
+      {R"({"creation_statements": ["GRANT a TO b;"]})",
+       R"({"creation_statements": ["-- Don't revoke it\nGRANT  a /* c */\n TO b;", "GRANT notes TO b"]})"},
       {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["0.0.0.0/0", "::/0"]})"},
       {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
        R"({"token_bound_cidrs": ["10.0.0.0/9", "10.128.0.0/10", "10.192.0.0/10"]})"},
@@ -60,7 +62,15 @@ TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
 }
 
 TEST(Loss, ConcernsAllWhereNoTokenShowsIt) {
-  const std::array<std::array<std::string_view, 2>, 12> narrower{{
+  const std::array<std::array<std::string_view, 2>, 16> narrower{{
+      {R"({"creation_statements": ["GRANT a TO b;"]})",
+       R"({"creation_statements": ["GRANT a TO b; -- why\nREVOKE a FROM b;"]})"},
+      {R"({"creation_statements": ["GRANT a TO b;"]})",
+       R"({"creation_statements": ["GRANT a TO b;", "DO $$ BEGIN REVOKE a FROM b; END $$"]})"},
+      {R"({"creation_statements": ["GRANT a TO b;"]})",
+       R"({"creation_statements": ["GRANT a TO b;", "ALTER ROLE b NOINHERIT"]})"},
+      {R"({"creation_statements": ["GRANT 'a--b' TO c"]})",
+       R"({"creation_statements": ["GRANT 'a--c' TO c"]})"},
       {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["0.0.0.0/0"]})"},
       {R"({"token_bound_cidrs": ["10.0.0.0/8"]})",
        R"({"token_bound_cidrs": ["10.0.0.0/9", "10.128.0.0/10"]})"},
