@@ -119,7 +119,7 @@ Problem compare_items(Comparison& run, std::vector<Item> items, std::vector<Line
   run.left = lines_that_have_left(run, before);
   co_await sync_items(run, items, progress);
   progress.lines = pass.stopped_by_quota ? run.lines : std::vector<Line>();
-  co_await remove_left(run);
+  co_await remove_left(run, std::move(items));
   const auto done = co_await find_left_behind(run);
   CO_REFUSE_IF_ERROR(done, "keep the list of its items");
   progress.compared = pass.stopped ? progress.compared : pass.now();

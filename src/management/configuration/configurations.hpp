@@ -35,6 +35,7 @@ struct Comparison {
   std::map<std::string, Mounts> mounts;              // by namespace; emptied when one changes
   Resolved resolved;                                 // all its items are in one namespace
   std::map<std::string, kube::Object> role_schemas;  // by the mount and folder of the roles
+  std::map<Place, kube::Object> shown;               // what may_replace() has read
   Owners owners;
   std::vector<Item> protections;                   // see protections_among()
   std::vector<Line> deleted;                       // status.deleted
@@ -80,7 +81,7 @@ Problem remove_item(Comparison& run, Line& line);
 
 // left_items.cpp, in their order.
 std::vector<Line> lines_that_have_left(const Comparison& run, std::vector<Line> before);
-async::Task<void> remove_left(Comparison& run);
+async::Task<void> remove_left(Comparison& run, std::vector<Item> items);
 /// Adds a line for each item that has left and is still there, or that a restore has brought back.
 Effect find_left_behind(Comparison& run);
 

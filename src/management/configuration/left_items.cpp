@@ -27,19 +27,19 @@ std::vector<Line> worth_remembering(const Comparison& run) {
   return kept;
 }
 
-Problem why_removal_waits(Comparison& run, Line line, std::size_t declared) {
+Problem why_removal_waits(Comparison& run, Line line, std::span<const Item> items) {
   // A mistake in the same edit may be why the item is no longer there.
-  for (std::size_t index = 0; index < declared; ++index) {
-    const Line other = run.lines[index];
+  for (std::size_t index = 0; index < items.size(); ++index) {
+    const Line& other = run.lines[index];
     if (other.outcome.good() || other.outcome.reason == "UndeclaredChange") {
       continue;
     }
-    const auto replaces = co_await may_replace(run, index, line);
+    const auto replaces = co_await may_replace(run, items[index], other.applied.empty(), line);
     CO_REFUSE_IF_ERROR(replaces, "find out what takes its place");
     if (*replaces) {
       co_return told("DeletionWaits",
                      "It has left the manifest, and is deleted once {} is in sync.",
-                     other.text());
+                     items[index].text());
     }
   }
   if (const Claim* inside = line.kind == Kind::Mount ? run.owners.write_below(line) : nullptr) {
@@ -104,10 +104,10 @@ Problem why_it_is_listed(Comparison& run, Line& line, Line known, bool is_delete
 /// `unapproved` is read when the first item is due.
 Problem remove_if_due(Comparison& run,
                       Line& line,
-                      std::size_t declared,
+                      std::span<const Item> items,
                       std::optional<std::map<Place, Outcome>>& unapproved) {
   line.left_at = line.left_at.value_or(run.pass.wall_now());
-  CO_RETURN_IF_PROBLEM(co_await why_removal_waits(run, line, declared));
+  CO_RETURN_IF_PROBLEM(co_await why_removal_waits(run, line, items));
   if (!unapproved) {
     auto found = co_await find_unapproved(run);
     CO_REFUSE_IF_ERROR(found, "find out whether its deletion needs an approval");
@@ -180,7 +180,7 @@ std::vector<Line> lines_that_have_left(const Comparison& run, std::vector<Line> 
   return before;
 }
 
-async::Task<void> remove_left(Comparison& run) {
+async::Task<void> remove_left(Comparison& run, std::vector<Item> items) {
   const std::size_t declared = run.lines.size();
   std::optional<std::map<Place, Outcome>> unapproved;
   for (Line& line : run.left) {
@@ -195,7 +195,7 @@ async::Task<void> remove_left(Comparison& run) {
     } else if (*is_respelt || run.owners.declares(line)) {
       continue;
     } else if (line.deletes) {
-      outcome = co_await remove_if_due(run, line, declared, unapproved);
+      outcome = co_await remove_if_due(run, line, items, unapproved);
     } else if (!line.applied.empty()) {
       // If that fails, a later item at this path resets these fields, as if they had left it.
       [[maybe_unused]] const auto released = co_await release_item(run, line);

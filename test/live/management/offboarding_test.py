@@ -58,6 +58,21 @@ class Offboarding(SharedCluster):
         self.assertIn(f"{USERS}/dan", self.assert_state("reader", "DeletionWaits"))
         self.assertTrue(self.works(eves))
 
+    def test_a_mistake_in_a_namesake_keeps_nobody_and_one_in_a_rename_locks_nobody_out(self):
+        group = lambda name, member, **more: write(
+            f"identity/group/name/{name}", {"policies": ["admin"], "member_entity_ids": [f"${{id:{ENTITY}-{member}}}"], **more})
+        stay = [self.user("alice", "admin"), write(f"{ENTITY}-1"), write(f"{ENTITY}-2"), write(f"{ENTITY}-3")]
+        self.declare(*stay, self.user("bob"), self.user("dan", "reader"), self.user("eve"), group("old", 1), group("gone", 2))
+        namesakes = [write("secret/bob"), write("nowhere/roles/bob"), write(ENTITY, {"misspelt": "a"})]
+        self.policies = [ADMIN, {**READER, "name": "renamed"}]
+        dan, eve = self.user("dan", "renamed"), {**self.user("eve"), "path": "auth/misspelt/users/eve"}
+        dan["data"]["misspelt"] = "a"
+        self.apply(*stay, *namesakes, dan, eve, group("new", 1, misspelt="a"), group("other", 3, misspelt="a"))
+        self.wait("bob and a group to go", lambda: not self.can_log_in("bob") and self.keys("identity/group/name") == ["old"])
+        self.compare()
+        for left, replacement in {"reader": dan["path"], f"{USERS}/eve": eve["path"], "identity/group/name/old": "name/new"}.items():
+            self.assertIn(replacement, self.assert_state(left, "DeletionWaits"))
+
     def test_a_restore_brings_nobody_back_but_whom_retain_has_kept(self):
         self.declare(self.user("bob", "reader"), self.user("eve", "reader"))
         token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)

@@ -1,68 +1,107 @@
 // Whether an item that fails is meant to take the place of one that has left. Only such a failure
 // may keep a right alive.
+#include "../../revocation/duty.hpp"
 #include "withdrawal.hpp"
 
 namespace baokeeper::management {
 namespace {
 
-std::string last_part(const Place& item) {
-  return folded(item.name.substr(item.name.rfind('/') + 1));
+using Words = std::set<std::string>;
+
+Words words_in(const kube::Object& fields, std::string_view names) {
+  Words words;
+  for (const auto& field : fields) {
+    if (is_one_of(field.key(), names)) {
+      std::ranges::transform(words_of(field.value()), std::inserter(words, words.end()), folded);
+    }
+  }
+  return words;
 }
 
-/// A role waits for the policy that it is to get, and would have neither meanwhile.
-async::Task<Result<bool>> still_needs_policy(Pass& pass, Line role, std::string policy) {
-  if (role.outcome.reason != "PolicyMissing" || role.applied.empty()) {
-    co_return false;
+/// Each item that has left is held against each that fails, and there may be hundreds of both.
+Answer read_once(Comparison& run, Place place, Answer reading) {
+  if (!run.shown.contains(place)) {
+    auto shown = co_await std::move(reading);
+    if (!shown && !means_no_value(shown.error(), {})) {
+      co_return shown;
+    }
+    run.shown[place] = shown ? std::move(shown).value() : kube::Object();
   }
-  const auto shown = co_await pass.find(role.endpoint());
-  if (!shown) {
-    co_return is_unsupported(shown.error()) ? Result<bool>(true) : shown.error();
-  }
-  co_return std::ranges::any_of(*shown, [&policy](const auto& field) {
-    return field.key().contains("policies") &&
-           std::ranges::count(words_of(field.value()), folded(policy), folded) > 0;
-  });
+  co_return run.shown.at(place);
 }
 
-/// A group or an entity that keeps an alias has only got another name.
-async::Task<Result<bool>> takes_an_alias(Comparison& run, Item item, Line line) {
-  const std::vector<Alias> wanted = declared_aliases(item).value_or(std::vector<Alias>());
-  if (wanted.empty() || !line.name.starts_with(item.name.substr(0, item.name.find("/name/")))) {
+/// The item is to get another policy for this one, and would have neither meanwhile.
+async::Task<Result<bool>> still_needs_policy(Comparison& run, Item item, std::string policy) {
+  constexpr std::string_view kFields = "policies token_policies allowed_policies";
+  const Words wanted = words_in(object_at(item.written, schema::kDeclaredWrite.data), kFields);
+  if (wanted.empty() || why_refused(item, false)) {
     co_return false;
   }
-  const auto shown = co_await read_identity(run, line);
+  const bool is_part = item.name.starts_with("auth/") && item.name.ends_with("/policies");
+  const std::string path = item.endpoint();
+  const auto shown = co_await read_once(
+      run, item, run.pass.read(is_part ? path.substr(0, path.rfind('/')) : path));
+  CO_RETURN_IF_ERROR(shown);
+  const Words held = words_in(*shown, kFields);
+  co_return held.contains(folded(policy)) && !std::ranges::includes(held, wanted);
+}
+
+/// The same user or role at another mount of its type, or at a misspelt path.
+async::Task<Result<bool>> has_moved(Comparison& run, Item item, Line line) {
+  const auto mounts = co_await run.mounts_of(line);
+  if (!mounts) {
+    co_return mounts.is(ErrorKind::NotFound) ? Result<bool>(false) : mounts.error();
+  }
+  const Mount* former = (*mounts)->serving(line.name);
+  const Mount* next = (*mounts)->serving(item.name);
+  if (former == nullptr || item.name.starts_with("auth/") != line.name.starts_with("auth/")) {
+    co_return false;
+  }
+  const bool has_wrong_folder =
+      next == former && line.name.starts_with("auth/") && !grants_access(*next, item.name);
+  const std::string end =
+      line.name.substr(has_wrong_folder ? line.name.rfind('/') : former->path.size());
+  const bool fits = next == nullptr || next->type() == former->type();
+  co_return (fits && folded(item.name).ends_with(folded(end)));
+}
+
+/// A group or an entity that keeps an alias, or just its members, has only got another name.
+async::Task<Result<bool>> is_renamed(Comparison& run, Item item, Line line) {
+  const auto shown = co_await read_once(run, line, read_identity(run, line));
   CO_RETURN_IF_ERROR(shown);
   for (const kube::Object& own : shown_aliases(*shown)) {
-    for (const Alias& alias : wanted) {
+    for (const Alias& alias : declared_aliases(item).value_or(std::vector<Alias>())) {
       // Not by its mount, whose path may be the very mistake.
       if (folded(alias.name) == folded(kube::text_at(own, {"name"})) || alias.name.contains("${")) {
         co_return true;
       }
     }
   }
-  co_return false;
+  constexpr std::string_view kFields = "member_entity_ids member_group_ids";
+  kube::json::value data = object_at(item.written, schema::kDeclaredWrite.data);
+  if (words_in(*shown, kFields).empty() || co_await resolve_references(run, item, data)) {
+    co_return false;
+  }
+  co_return words_in(data.get_object(), kFields) == words_in(*shown, kFields);
 }
 
 }  // namespace
 
-async::Task<Result<bool>> may_replace(Comparison& run, std::size_t index, Line line) {
-  const Line other = run.lines[index];
-  if (!line.grants) {
-    co_return true;
+async::Task<Result<bool>> may_replace(Comparison& run, Item item, bool is_new, Line line) {
+  if (!line.grants || item.kind != Kind::Write) {
+    co_return !line.grants;
   }
   if (line.kind == Kind::Policy) {
-    co_return co_await still_needs_policy(run.pass, other, line.name);
+    co_return co_await still_needs_policy(run, std::move(item), line.name);
   }
-  if (other.kind != Kind::Write || !other.applied.empty()) {
+  if (!is_new) {
     co_return false;
   }
-  if (last_part(other) == last_part(line)) {
-    co_return true;
-  }
-  if (!line.name.starts_with("identity/") || !other.name.starts_with("identity/")) {
-    co_return false;
-  }
-  co_return co_await takes_an_alias(run, read_items(run.declared.object).at(index), line);
+  const std::size_t name = line.name.find("/name/");
+  const bool is_of_its_kind = line.name.starts_with("identity/") && name != std::string::npos &&
+                              item.name.starts_with(line.name.substr(0, name + 1));
+  auto judging = is_of_its_kind ? is_renamed(run, item, line) : has_moved(run, item, line);
+  co_return co_await std::move(judging);
 }
 
 }  // namespace baokeeper::management

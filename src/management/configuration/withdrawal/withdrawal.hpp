@@ -38,8 +38,8 @@ bool is_administrators_policy(std::string_view rules);
 async::Task<Result<std::set<Place>>> find_last_logins(Comparison& run);
 
 // replacement.cpp
-/// Whether the deletion of `line` waits for the declared item with that index, which fails.
-async::Task<Result<bool>> may_replace(Comparison& run, std::size_t index, Line line);
+/// Whether the deletion of `line` waits for `item`, which fails. `is_new`: it was never applied.
+async::Task<Result<bool>> may_replace(Comparison& run, Item item, bool is_new, Line line);
 
 // end_rights.cpp
 /// Of a group, an entity or an alias. One that somebody has renamed is still the item.
