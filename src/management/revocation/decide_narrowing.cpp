@@ -28,7 +28,8 @@ constexpr std::string_view kDenials =
 
 bool is_space(char letter) { return std::string_view(" \t\r\n").contains(letter); }
 
-/// Without comments, and with one space for each gap. What is quoted stays as it is.
+/// Without comments, and with one space for each gap and around each comma or bracket. What is
+/// quoted stays as it is.
 std::string plain_sql(std::string_view text) {
   std::string plain;
   while (!text.empty()) {
@@ -42,7 +43,9 @@ std::string plain_sql(std::string_view text) {
                                                                                  : 0;
     const bool is_quote = std::string_view("'\"`").contains(text.front());
     const std::size_t length = gap > 0 ? gap : is_quote ? up_to(text.substr(0, 1), 1) : 1;
-    plain += gap == 0 ? text.substr(0, length) : plain.ends_with(' ') ? "" : " ";
+    const bool is_mark = std::string_view(",()").contains(text.front());
+    plain += (gap > 0 || is_mark) && !plain.ends_with(' ') ? " " : "";
+    plain.append(text.substr(0, gap > 0 ? 0 : length)).append(is_mark ? " " : "");
     text.remove_prefix(length);
   }
   return plain;
@@ -109,6 +112,7 @@ bool keeps_all(std::string_view field, const value& was, const value& is, bool h
   return std::ranges::all_of(entries_of(field, was), [&](const std::string& former) {
     const auto admits = [&former](const std::string& entry) { return fits_glob(entry, former); };
     return now.contains(former) || (has_globs && std::ranges::any_of(now, admits)) ||
+           (field.ends_with("_statements") && folded(former).starts_with("revoke ")) ||
            (field.contains("cidr") && is_within_networks(former, now));
   });
 }

@@ -25,7 +25,9 @@ bool revokes(const Duty& duty, std::string_view now, std::string_view token) {
 }
 
 TEST(Loss, IsNoneWhereARoleOnlyAdmitsMore) {
-  const std::array<std::array<std::string_view, 2>, 19> wider{{
+  const std::array<std::array<std::string_view, 2>, 20> wider{{
+      {R"j({"creation_statements": ["GRANT a,b(c) TO d; REVOKE e FROM d"]})j",
+       R"j({"creation_statements": ["GRANT a, b ( c ) TO d"]})j"},
       {R"({"creation_statements": ["GRANT a TO b;"]})",
        R"({"creation_statements": ["-- Don't revoke it\nGRANT  a /* c */\n TO b;", "GRANT notes TO b"]})"},
       {R"({"token_ttl": 1})", R"({"token_bound_cidrs": ["0.0.0.0/0", "::/0"]})"},
