@@ -42,6 +42,11 @@ Problem why_removal_waits(Comparison& run, Line line, std::span<const Item> item
                      items[index].text());
     }
   }
+  const auto has_failed = [](const Line& one) { return !one.outcome.good(); };
+  if (line.kind == Kind::Policy &&
+      std::ranges::any_of(std::span(run.lines).first(items.size()), has_failed)) {
+    CO_RETURN_IF_PROBLEM(co_await why_policy_waits(run, line, items.size()));
+  }
   if (const Claim* inside = line.kind == Kind::Mount ? run.owners.write_below(line) : nullptr) {
     co_return told(
         "DeletionWaits",

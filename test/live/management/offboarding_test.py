@@ -73,6 +73,16 @@ class Offboarding(SharedCluster):
         for left, replacement in {"reader": dan["path"], f"{USERS}/eve": eve["path"], "identity/group/name/old": "name/new"}.items():
             self.assertIn(replacement, self.assert_state(left, "DeletionWaits"))
 
+    def test_a_policy_waits_with_the_group_that_has_it(self):
+        group = lambda name: write(f"identity/group/name/{name}", {"policies": [name], "member_entity_ids": [f"${{id:{ENTITY}}}"]})
+        self.declare(write(ENTITY), group("reader"))
+        self.policies = [ADMIN, {"name": "renamed", "rules": "misspelt {"}]
+        self.declare(write(ENTITY), group("renamed"), reason="RefusedByOpenBao")
+        self.assertIn("identity/group/name/reader", self.assert_state("reader", "DeletionWaits"))
+        self.policies = [ADMIN, {**READER, "name": "renamed"}]
+        self.declare(write(ENTITY), group("renamed"))
+        self.assertEqual((self.keys("identity/group/name"), self.read("sys/policies/acl/reader")), (["renamed"], None))
+
     def test_a_restore_brings_nobody_back_but_whom_retain_has_kept(self):
         self.declare(self.user("bob", "reader"), self.user("eve", "reader"))
         token, snapshot = self.token_of("bob"), self.server.snapshot(self.token)

@@ -8,6 +8,8 @@ namespace {
 
 using Words = std::set<std::string>;
 
+constexpr std::string_view kPolicyNames = "policies token_policies allowed_policies";
+
 Words words_in(const kube::Object& fields, std::string_view names) {
   Words words;
   for (const auto& field : fields) {
@@ -30,20 +32,24 @@ Answer read_once(Comparison& run, Place place, Answer reading) {
   co_return run.shown.at(place);
 }
 
-/// The item is to get another policy for this one, and would have neither meanwhile.
-async::Task<Result<bool>> still_needs_policy(Comparison& run, Item item, std::string policy) {
-  constexpr std::string_view kFields = "policies token_policies allowed_policies";
-  const Words wanted = words_in(object_at(item.written, schema::kDeclaredWrite.data), kFields);
-  if (wanted.empty() || why_refused(item, false)) {
-    co_return false;
-  }
+async::Task<Result<Words>> policies_held(Comparison& run, Place item) {
   const bool is_part = item.name.starts_with("auth/") && item.name.ends_with("/policies");
   const std::string path = item.endpoint();
   const auto shown = co_await read_once(
       run, item, run.pass.read(is_part ? path.substr(0, path.rfind('/')) : path));
   CO_RETURN_IF_ERROR(shown);
-  const Words held = words_in(*shown, kFields);
-  co_return held.contains(folded(policy)) && !std::ranges::includes(held, wanted);
+  co_return words_in(*shown, kPolicyNames);
+}
+
+/// The item is to get another policy for this one, and would have neither meanwhile.
+async::Task<Result<bool>> still_needs_policy(Comparison& run, Item item, std::string policy) {
+  const Words wanted = words_in(object_at(item.written, schema::kDeclaredWrite.data), kPolicyNames);
+  if (wanted.empty() || why_refused(item, false)) {
+    co_return false;
+  }
+  const auto held = co_await policies_held(run, item);
+  CO_RETURN_IF_ERROR(held);
+  co_return held->contains(folded(policy)) && !std::ranges::includes(*held, wanted);
 }
 
 /// The same user or role at another mount of its type, or at a misspelt path.
@@ -86,6 +92,22 @@ async::Task<Result<bool>> is_renamed(Comparison& run, Item item, Line line) {
 }
 
 }  // namespace
+
+Problem why_policy_waits(Comparison& run, Line policy, std::size_t declared) {
+  for (const Line& other : std::span(run.lines).subspan(declared)) {
+    if (other.kind != Kind::Write || !other.grants || other.ns != policy.ns ||
+        other.outcome.reason != "DeletionWaits") {
+      continue;
+    }
+    const auto held = co_await policies_held(run, other);
+    CO_REFUSE_IF_ERROR(held, "find out who still has it");
+    if (held->contains(folded(policy.name))) {
+      co_return told(
+          "DeletionWaits", "It has left the manifest, and is deleted with {}.", other.text());
+    }
+  }
+  co_return std::nullopt;
+}
 
 async::Task<Result<bool>> may_replace(Comparison& run, Item item, bool is_new, Line line) {
   if (!line.grants || item.kind != Kind::Write) {

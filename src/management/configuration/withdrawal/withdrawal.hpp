@@ -40,6 +40,9 @@ async::Task<Result<std::set<Place>>> find_last_logins(Comparison& run);
 // replacement.cpp
 /// Whether the deletion of `line` waits for `item`, which fails. `is_new`: it was never applied.
 async::Task<Result<bool>> may_replace(Comparison& run, Item item, bool is_new, Line line);
+/// A policy stays as long as a user, role or group that has left with it. Their lines follow the
+/// `declared` ones.
+Problem why_policy_waits(Comparison& run, Line policy, std::size_t declared);
 
 // end_rights.cpp
 /// Of a group, an entity or an alias. One that somebody has renamed is still the item.
