@@ -73,6 +73,14 @@ class Offboarding(SharedCluster):
         for left, replacement in {"reader": dan["path"], f"{USERS}/eve": eve["path"], "identity/group/name/old": "name/new"}.items():
             self.assertIn(replacement, self.assert_state(left, "DeletionWaits"))
 
+    def test_a_successor_with_fewer_rights_keeps_none_of_the_former_ones_alive(self):
+        group = lambda name, policy, **more: write(
+            f"identity/group/name/{name}", {"policies": [policy], "member_entity_ids": [f"${{id:{ENTITY}}}"], **more})
+        stay = [self.user("alice", "admin"), write(ENTITY)]
+        self.declare(*stay, self.user("bob", "admin"), group("admins", "admin"))
+        self.apply(*stay, {**self.user("bob", "reader"), "path": "auth/misspelt/users/bob"}, group("readers", "reader", misspelt="a"))
+        self.wait("both to go", lambda: not self.can_log_in("bob") and self.read(GROUP) is None)
+
     def test_a_policy_waits_with_the_group_that_has_it(self):
         group = lambda name: write(f"identity/group/name/{name}", {"policies": [name], "member_entity_ids": [f"${{id:{ENTITY}}}"]})
         self.declare(write(ENTITY), group("reader"))

@@ -52,6 +52,21 @@ async::Task<Result<bool>> still_needs_policy(Comparison& run, Item item, std::st
   co_return held->contains(folded(policy)) && !std::ranges::includes(*held, wanted);
 }
 
+/// Whether the item leaves out a policy of `line` on purpose: it is neither renamed nor misspelt.
+async::Task<Result<bool>> withdraws_a_policy(Comparison& run, Item item, Line line) {
+  const auto held = co_await policies_held(run, line);
+  CO_RETURN_IF_ERROR(held);
+  const Words wanted = words_in(object_at(item.written, schema::kDeclaredWrite.data), kPolicyNames);
+  const Line* own = line_at(item, run.lines);
+  if (wanted.empty() || (own != nullptr && own->outcome.reason == "PolicyMissing")) {
+    co_return false;
+  }
+  co_return std::ranges::any_of(*held, [&](const std::string& policy) {
+    return !wanted.contains(policy) &&
+           line_at({Kind::Policy, line.ns, policy}, run.left) == nullptr;
+  });
+}
+
 /// The same user or role at another mount of its type, or at a misspelt path.
 async::Task<Result<bool>> has_moved(Comparison& run, Item item, Line line) {
   const auto mounts = co_await run.mounts_of(line);
@@ -85,8 +100,11 @@ async::Task<Result<bool>> is_renamed(Comparison& run, Item item, Line line) {
   }
   constexpr std::string_view kFields = "member_entity_ids member_group_ids";
   kube::json::value data = object_at(item.written, schema::kDeclaredWrite.data);
-  if (words_in(*shown, kFields).empty() || co_await resolve_references(run, item, data)) {
+  if (words_in(*shown, kFields).empty()) {
     co_return false;
+  }
+  if (const auto problem = co_await resolve_references(run, item, data)) {
+    co_return problem->reason == "RefusedByOpenBao";  // a read has failed, so it may be
   }
   co_return words_in(data.get_object(), kFields) == words_in(*shown, kFields);
 }
@@ -123,7 +141,14 @@ async::Task<Result<bool>> may_replace(Comparison& run, Item item, bool is_new, L
   const bool is_of_its_kind = line.name.starts_with("identity/") && name != std::string::npos &&
                               item.name.starts_with(line.name.substr(0, name + 1));
   auto judging = is_of_its_kind ? is_renamed(run, item, line) : has_moved(run, item, line);
-  co_return co_await std::move(judging);
+  const auto is_meant = co_await std::move(judging);
+  // An entity is kept for its ID and its MFA keys, whatever its policies.
+  if (!is_meant || !*is_meant || line.name.starts_with("identity/entity/")) {
+    co_return is_meant;
+  }
+  const auto withdraws = co_await withdraws_a_policy(run, std::move(item), std::move(line));
+  CO_RETURN_IF_ERROR(withdraws);
+  co_return !*withdraws;
 }
 
 }  // namespace baokeeper::management
