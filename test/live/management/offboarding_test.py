@@ -80,6 +80,10 @@ class Offboarding(SharedCluster):
         self.declare(*stay, self.user("bob", "admin"), group("admins", "admin"))
         self.apply(*stay, {**self.user("bob", "reader"), "path": "auth/misspelt/users/bob"}, group("readers", "reader", misspelt="a"))
         self.wait("both to go", lambda: not self.can_log_in("bob") and self.read(GROUP) is None)
+        for fewer in ({"policies": ["misspelt"]}, {"policies": [], "polices": ["reader"]}):
+            self.declare(*stay, group("admins", "admin", policies=["admin", "reader"]))
+            self.apply(*stay, group("readers", "reader", **fewer))
+            self.wait("the group to go", lambda: self.read(GROUP) is None)
 
     def test_a_policy_waits_with_the_group_that_has_it(self):
         group = lambda name: write(f"identity/group/name/{name}", {"policies": [name], "member_entity_ids": [f"${{id:{ENTITY}}}"]})

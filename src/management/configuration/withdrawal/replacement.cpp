@@ -52,13 +52,17 @@ async::Task<Result<bool>> still_needs_policy(Comparison& run, Item item, std::st
   co_return held->contains(folded(policy)) && !std::ranges::includes(*held, wanted);
 }
 
-/// Whether the item leaves out a policy of `line` on purpose: it is neither renamed nor misspelt.
+/// Whether the item has fewer policies than `line`, or lacks one that is neither renamed nor
+/// misspelt.
 async::Task<Result<bool>> withdraws_a_policy(Comparison& run, Item item, Line line) {
   const auto held = co_await policies_held(run, line);
   CO_RETURN_IF_ERROR(held);
   const Words wanted = words_in(object_at(item.written, schema::kDeclaredWrite.data), kPolicyNames);
   const Line* own = line_at(item, run.lines);
-  if (wanted.empty() || (own != nullptr && own->outcome.reason == "PolicyMissing")) {
+  if (wanted.size() < held->size()) {
+    co_return true;
+  }
+  if (own != nullptr && own->outcome.reason == "PolicyMissing") {
     co_return false;
   }
   co_return std::ranges::any_of(*held, [&](const std::string& policy) {
