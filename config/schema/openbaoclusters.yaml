@@ -42,8 +42,8 @@ spec:
       jsonPath: .status.phase
     - name: Reason
       type: string
-      description: What goes on, or what is wrong; condition Ready says more.
-      jsonPath: .status.conditions[?(@.type=='Ready')].reason
+      description: The worst problem, or what goes on; kubectl baokeeper status says more.
+      jsonPath: .status.reason
     - name: Wanted
       type: string
       description: Version that spec asks for.
@@ -51,7 +51,7 @@ spec:
       priority: 1
     - name: Message
       type: string
-      jsonPath: .status.conditions[?(@.type=='Ready')].message
+      jsonPath: .status.message
       priority: 1
     - name: Age
       type: date

@@ -5,7 +5,7 @@ import posixpath
 from pathlib import Path
 from typing import Any
 
-import yaml
+from dev.schemagen import reasons as catalog
 
 Entry = dict[str, Any]
 ROOT = Path(__file__).resolve().parents[2]
@@ -28,6 +28,13 @@ PLACES = {
     "Job": "The result of a Job, which its backup, restore or upgrade reports",
     "Request": "A failed request, in Degraded, in the result of a Job or in the log",
 }
+CLASSES = {
+    "DataAtRisk": "data at risk",
+    "Outage": "outage",
+    "StoppedOperation": "stopped operation",
+    "ReducedRedundancy": "reduced redundancy",
+    "Notice": "notice",
+}
 HEAD = """\
 # Reasons
 
@@ -46,8 +53,7 @@ Search this page for the reason that you see. The message beside it names the po
 
 def sections() -> list[dict[str, Any]]:
     """The parsed files, ordered by title."""
-    files = (ROOT / "config/reasons").glob("*.yaml")
-    return sorted((yaml.safe_load(file.read_text(encoding="utf-8")) for file in files), key=lambda section: section["title"])
+    return sorted(catalog.sections(ROOT), key=lambda section: section["title"])
 
 
 def entries() -> list[tuple[str, Entry]]:
@@ -71,16 +77,19 @@ def texts(entry: tuple[str, Entry]) -> list[str]:
     return [" ".join(cell.split()).replace("|", "\\|") for cell in (means, action)]
 
 
-def table(reasons: dict[str, Entry]) -> str:
+def table(reasons: dict[str, Entry], ranked: dict[str, Entry]) -> str:
     lines = ["| Reason, and where | Meaning | What to do |", "|---|---|---|"]
     for (means, action), neighbours in itertools.groupby(reasons.items(), texts):
         group = dict(neighbours)
         names = ", ".join(f'<a id="{name.lower()}"></a>**{name}**' for name in group)
         where = ", ".join(dict.fromkeys(place for reason in group.values() for place in places(reason)))
+        classes = dict.fromkeys(CLASSES[ranked[name]["class"]] for name in group if name in ranked)
+        where += f"<br>Class: {', '.join(classes)}" if classes else ""
         lines.append(f"| {names}<br>{where} | {means} | {action} |")
     return "\n".join(lines)
 
 
 def text() -> str:
     legend = "".join(f"| {place} | {meaning} |\n" for place, meaning in PLACES.items())
-    return HEAD + legend + "".join(f"\n## {section['title']}\n\n{table(section['reasons'])}\n" for section in sections())
+    ranked = dict(catalog.rankings(ROOT))
+    return HEAD + legend + "".join(f"\n## {section['title']}\n\n{table(section['reasons'], ranked)}\n" for section in sections())

@@ -75,6 +75,8 @@ struct Pass {
   }
   /// Notes what is wrong with the cluster.
   void problem(Reason reason, std::string message, bool needs_person = false);
+  /// The same with ways out and subjects.
+  void problem(api::Problem found) { problems.found(std::move(found)); }
   /// Whether to report a problem that counts only once `subject` has stayed the same for `delay`.
   /// An empty subject means that it is clear. A problem that is reported already does not wait
   /// again. `key` names the timer where two checks share a reason. It requeues the cluster.

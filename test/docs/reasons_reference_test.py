@@ -4,7 +4,7 @@ import collections
 import re
 import unittest
 
-from dev.schemagen import reasons_reference
+from dev.schemagen import reasons, reasons_reference
 
 
 class Reasons(unittest.TestCase):
@@ -19,6 +19,19 @@ class Reasons(unittest.TestCase):
                 self.assertTrue(reason["under"])
                 for place in set(reason["under"]) - set(reasons_reference.PLACES):
                     self.assertRegex(place, r"^[A-Z]\w+=(True|False|Unknown)$")
+
+    def test_each_reason_of_a_problem_is_ranked_once(self):
+        table, ranked = dict(reasons_reference.entries()), reasons.rankings(reasons_reference.ROOT)
+        times = collections.Counter(name for name, _ in ranked)
+        places = {"Degraded=True", "Warnings=True", "SecurityRisk=True", "RecoveryKitReady=False"}
+        self.assertEqual([name for name, reason in table.items() if not places.isdisjoint(reason["under"]) and name not in times], [])
+        self.assertEqual([name for name, count in times.items() if count > 1 or name not in {*table, "Other"}], [])
+
+    def test_a_reason_explains_only_what_ranks_below_it(self):
+        """Then no two problems explain each other, which would drop both."""
+        ranked = reasons.rankings(reasons_reference.ROOT)
+        place = {name: index for index, (name, _) in enumerate(ranked)}
+        self.assertEqual([(name, other) for name, entry in ranked for other in entry["explains"] if place[other] <= place[name]], [])
 
     def test_what_the_stories_show_is_listed_in_its_place(self):
         """The compiler checks names, but neither their places nor the reasons that Kubernetes supplies."""

@@ -148,6 +148,12 @@ BackupStatus:
           description: When it began.
           type: string
           format: date-time
+        waitingReason:
+          description: Why the pod of the Job does not start, in one CamelCase word; absent while nothing keeps it.
+          type: string
+        waitingFor:
+          description: The same as a sentence.
+          type: string
         target:
           description: The store that gets the snapshot, as spec.backup.target names it.
           type: object

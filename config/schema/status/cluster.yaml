@@ -17,6 +17,20 @@ Status:
         an initialised cluster lacks servers, Failed when an upgrade failed.
       type: string
       enum: [Initializing, Running, Recovering, Upgrading, Replacing, BackingUp, Failed]
+    reason:
+      description: The worst problem in one word; without any, the reason of condition Ready. kubectl get shows it.
+      type: string
+    message:
+      description: The same as a sentence.
+      type: string
+    problems:
+      description: >-
+        All that is wrong or waits for a person, the worst first; absent while there is nothing. A problem that
+        another one explains is left out.
+      type: array
+      maxItems: 20
+      items:
+        $ref: Problem
     activeLeader:
       description: Name of the pod that leads.
       type: string

@@ -45,8 +45,8 @@ spec:
       jsonPath: .status.phase
     - name: Reason
       type: string
-      description: What goes on, or what is wrong; condition Ready says more.
-      jsonPath: .status.conditions[?(@.type=='Ready')].reason
+      description: The worst problem, or what goes on; kubectl baokeeper status says more.
+      jsonPath: .status.reason
     - name: Wanted
       type: string
       description: Version that spec asks for.
@@ -54,7 +54,7 @@ spec:
       priority: 1
     - name: Message
       type: string
-      jsonPath: .status.conditions[?(@.type=='Ready')].message
+      jsonPath: .status.message
       priority: 1
     - name: Age
       type: date
@@ -9381,6 +9381,95 @@ spec:
                   an initialised cluster lacks servers, Failed when an upgrade failed.
                 type: string
                 enum: [Initializing, Running, Recovering, Upgrading, Replacing, BackingUp, Failed]
+              reason:
+                description: >-
+                  The worst problem in one word; without any, the reason of condition Ready. kubectl get shows it.
+                type: string
+              message:
+                description: The same as a sentence.
+                type: string
+              problems:
+                description: >-
+                  All that is wrong or waits for a person, the worst first; absent while there is nothing. A problem
+                  that another one explains is left out.
+                type: array
+                maxItems: 20
+                items:
+                  description: One thing that is wrong, or that waits for a person.
+                  type: object
+                  properties:
+                    reason:
+                      description: >-
+                        The problem in one CamelCase word, for example QuorumLost. kubectl baokeeper explain REASON
+                        says more.
+                      type: string
+                    class:
+                      description: How bad it is, from the worst to the least.
+                      type: string
+                      enum: [DataAtRisk, Outage, StoppedOperation, ReducedRedundancy, Notice]
+                    subjects:
+                      description: The servers or objects that it is about; absent where it is about the whole cluster.
+                      type: array
+                      items:
+                        type: string
+                    since:
+                      description: When the operator first reported it.
+                      type: string
+                      format: date-time
+                    message:
+                      description: What is wrong, and what to do.
+                      type: string
+                    needsPerson:
+                      description: true when waiting alone does not help.
+                      type: boolean
+                    waysOut:
+                      description: What a person can do, the best first. kubectl baokeeper status prints them as commands.
+                      type: array
+                      items:
+                        description: One thing that a person can do about a problem.
+                        type: object
+                        properties:
+                          action:
+                            description: >-
+                              What to do, for example Wait, Repair, EditSpec, Annotate, Delete, Retry, Rollback or
+                              Recover.
+                            type: string
+                            enum:
+                            - Wait
+                            - Repair
+                            - ReadLog
+                            - BringBack
+                            - EditSpec
+                            - Annotate
+                            - Delete
+                            - Retry
+                            - Rollback
+                            - Promote
+                            - Acknowledge
+                            - Recover
+                            - Rejoin
+                            - Replace
+                            - Backup
+                            - ListBackups
+                            - ResumeRestore
+                            - AbandonRestore
+                            - Restart
+                            - Resume
+                            - CreateLogin
+                            - TakeKit
+                            - ListLeases
+                            - EnterKeys
+                            - RunBao
+                          subject:
+                            description: The object, field or annotation to do it with, for example pod/vault-0 or
+                              spec.replicas.
+                            type: string
+                          value:
+                            description: The new value of that field or annotation, or the arguments of the action.
+                            type: string
+                          when:
+                            description: When to do it, or to what end; absent where that is obvious.
+                            type: string
               activeLeader:
                 description: Name of the pod that leads.
                 type: string
@@ -10745,6 +10834,14 @@ spec:
                         description: When it began.
                         type: string
                         format: date-time
+                      waitingReason:
+                        description: >-
+                          Why the pod of the Job does not start, in one CamelCase word; absent while nothing keeps
+                          it.
+                        type: string
+                      waitingFor:
+                        description: The same as a sentence.
+                        type: string
                       target:
                         description: The store that gets the snapshot, as spec.backup.target names it.
                         type: object

@@ -64,7 +64,9 @@ struct ActiveBackup {
   std::string key;
   std::string job;
   WallTime started_at{};
-  Object target{};  // spec.backup.target
+  Object target{};          // spec.backup.target
+  Reason waiting_reason{};  // why the Job's pod does not start
+  std::string waiting_for{};
 
   bool operator==(const ActiveBackup&) const = default;
 };

@@ -33,6 +33,7 @@ void describe(MemberTable&, struct OldServer&);
 void describe(MemberTable&, struct OperationLock&);
 void describe(MemberTable&, struct PeerServer&);
 void describe(MemberTable&, struct PeerSite&);
+void describe(MemberTable&, struct RankedProblem&);
 void describe(MemberTable&, struct RecoveryStatus&);
 void describe(MemberTable&, struct Release&);
 void describe(MemberTable&, struct RestartedPod&);
@@ -57,5 +58,6 @@ void describe(MemberTable&, struct UpgradeTrial&);
 void describe(MemberTable&, struct VerifiedImage&);
 void describe(MemberTable&, struct Warning&);
 void describe(MemberTable&, struct WarningsStatus&);
+void describe(MemberTable&, struct WayOut&);
 
 }  // namespace baokeeper::api

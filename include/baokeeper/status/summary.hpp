@@ -24,7 +24,8 @@ struct Upgrade {
   Reason lock_reason;      // HeldByBackup, ...: who has the lock that it needs; "" when nobody has
   std::string lock_message;  // who, and since when
   Reason refusal{};          // Waiting: it will not begin before a person has changed something
-  bool begins = false;       // asked for a moment ago, and nothing stands in its way
+  std::vector<api::WayOut> ways{};  // where it has stopped, or waits for approval
+  bool begins = false;              // asked for a moment ago, and nothing stands in its way
 
   bool operator==(const Upgrade&) const = default;
 };

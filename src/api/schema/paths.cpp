@@ -1490,6 +1490,25 @@ constexpr Spec::Spec(const Field* up, const char* own_name) : Block(up, own_name
 {}
 constinit const Spec kSpec(nullptr, "");
 
+constexpr WayOut::WayOut(const Field* up, const char* own_name) : Block(up, own_name)
+  , action(this, "action")
+  , subject(this, "subject")
+  , value(this, "value")
+  , when(this, "when")
+{}
+constinit const WayOut kWayOut(nullptr, "");
+
+constexpr Problem::Problem(const Field* up, const char* own_name) : Block(up, own_name)
+  , reason(this, "reason")
+  , class_(this, "class")
+  , subjects(this, "subjects")
+  , since(this, "since")
+  , message(this, "message")
+  , needsPerson(this, "needsPerson")
+  , waysOut(this, "waysOut")
+{}
+constinit const Problem kProblem(nullptr, "");
+
 constexpr StatusRelease::StatusRelease(const Field* up, const char* own_name) : Block(up, own_name)
   , version(this, "version")
   , image(this, "image")
@@ -1852,6 +1871,8 @@ constexpr BackupStatusActive::BackupStatusActive(const Field* up, const char* ow
   , key(this, "key")
   , job(this, "job")
   , startedAt(this, "startedAt")
+  , waitingReason(this, "waitingReason")
+  , waitingFor(this, "waitingFor")
   , target(this, "target")
 {}
 constinit const BackupStatusActive kBackupStatusActive(nullptr, "");
@@ -2139,6 +2160,9 @@ constinit const StatusReadReplicas kStatusReadReplicas(nullptr, "");
 constexpr Status::Status(const Field* up, const char* own_name) : Block(up, own_name)
   , observedGeneration(this, "observedGeneration")
   , phase(this, "phase")
+  , reason(this, "reason")
+  , message(this, "message")
+  , problems(this, "problems")
   , activeLeader(this, "activeLeader")
   , readyReplicas(this, "readyReplicas")
   , currentVersion(this, "currentVersion")

@@ -45,6 +45,8 @@ void describe(MemberTable& table, ActiveBackup& active) {
   table.add(key.job, active.job, Write::Always);
   table.add(key.startedAt, active.started_at, Write::Always);
   table.add(key.target, active.target);
+  table.add(key.waitingReason, active.waiting_reason);
+  table.add(key.waitingFor, active.waiting_for);
   table.require(!active.job.empty());
 }
 

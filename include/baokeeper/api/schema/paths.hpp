@@ -1663,6 +1663,27 @@ struct Spec : Block {
 };
 extern const Spec kSpec;
 
+struct WayOut : Block {
+  constexpr WayOut(const Field*, const char*);
+  Text action;
+  Text subject;
+  Text value;
+  Text when;
+};
+extern const WayOut kWayOut;
+
+struct Problem : Block {
+  constexpr Problem(const Field*, const char*);
+  Text reason;
+  Text class_;
+  List subjects;
+  Text since;
+  Text message;
+  Flag needsPerson;
+  ListOf<WayOut> waysOut;
+};
+extern const Problem kProblem;
+
 struct StatusRelease : Block {
   constexpr StatusRelease(const Field*, const char*);
   Text version;
@@ -2050,6 +2071,8 @@ struct BackupStatusActive : Block {
   Text key;
   Text job;
   Text startedAt;
+  Text waitingReason;
+  Text waitingFor;
   Block target;
 };
 extern const BackupStatusActive kBackupStatusActive;
@@ -2365,6 +2388,9 @@ struct Status : Block {
   constexpr Status(const Field*, const char*);
   Integer observedGeneration;
   Text phase;
+  Text reason;
+  Text message;
+  ListOf<Problem> problems;
   Text activeLeader;
   Integer readyReplicas;
   Text currentVersion;
