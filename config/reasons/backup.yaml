@@ -17,6 +17,10 @@ reasons:
     under: [BackingUp=False, Degraded=True, Event]
     means: *BackupBlocked
     do: *BackupBlocked-do
+  NoBackups:
+    under: [status.problems]
+    means: A Hardened cluster has no `spec.backup`, so nothing brings its data back if the volumes are lost.
+    do: '[Set up backups](../operations/backup.md).'
   BackupStoreUnusable:
     under: [Degraded=True, Event]
     means: The [test of a new or changed target](../operations/backup.md#a-changed-target-is-tested) has failed, so the next backup would fail too.

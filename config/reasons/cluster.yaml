@@ -1,7 +1,7 @@
 title: The state of a cluster
 reasons:
   AsSpecified:
-    under: [Ready=True]
+    under: [Ready=True, Degraded=False]
     means: As many servers run as spec asks for, with its settings, and all are ready. Volumes may still be growing.
   AllReplicasReady:
     under: [Available=True]
@@ -17,10 +17,10 @@ reasons:
     means: What the condition checks is in order. For TLSReady, the certificate has all names of the servers.
   Reconciling:
     under: [Degraded=False]
-    means: No problem is known.
+    means: No problem is known, and the cluster is not Ready yet.
   Idle:
-    under: [Upgrading=False, BackingUp=False, Restoring=False, Reconciling=False, Restarting=False]
-    means: &Idle Nothing of this kind is under way.
+    under: [Reconciling=False]
+    means: Nothing is being changed.
   WaitingForTurn:
     under: [RequestsWaiting=True]
     means: >-
@@ -29,13 +29,7 @@ reasons:
     do: Before you resume or promote, take back what you no longer want.
   NotStalled:
     under: [Stalled=False]
-    means: *Idle
-  NotBlocked:
-    under: [OperationLockBlocked=False]
-    means: *Idle
-  NotPaused:
-    under: [Paused=False]
-    means: *Idle
+    means: Nothing of this kind is under way.
   InProgress:
     under: [Upgrading=True, BackingUp=True, Restoring=True, MovingIn=True, status.backup.restoreTest, OpenBaoRestore]
     means: The operation runs; the message says what it waits for.

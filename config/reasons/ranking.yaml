@@ -26,7 +26,7 @@ classes:
   - reasons: [DeletionDuringMove, ServerDataDiffers, VolumeBeingDeleted]
 
   Outage:
-  - reasons: [RecoveryBlocked, AwaitingApproval]
+  - reasons: [RecoveryBlocked]
     ways: [Recover]
   - reasons: [RaftKnowsOldNames, NoLeaderAfterReturn]
     explains: [QuorumLost, NoLeaderElected, needs_leader]
@@ -53,6 +53,7 @@ classes:
     explains: [PrerequisitesMissing]
   - reasons: [SealCredentialsInvalid, ReferenceNotUsable, TLSSecretMissing, TLSSecretInvalid, ImageVerificationFailed]
     explains: [PrerequisitesMissing, CreateContainerConfigError, RestartBlocked]
+    keeps_server_away: true
   - reasons: [LoginKeysNotFollowed, OperatorLoginRefused, RestoredLoginMissing]
     explains: [AutopilotConfigJWTPrerequisitesMissing]
     ways: [CreateLogin]
@@ -75,13 +76,13 @@ classes:
               StandbyNotUpgraded, UpgradeNeedsQuorum, InvalidVersion, DowngradeBlocked, ForwardingBroken, BlueGreenVersionIncompatible,
               ClusterNotReady, StorageNotReady, ExecutorLoginFailed, SealRemoved, MountsRemoved, ConfigKeyRemoved, PreflightFailed,
               LeaderNotPlaced, PreUpgradeBackupFailed, OperationLockLost, TemplateNotRendered, StepDownFailed, StepDownTimeout,
-              HealthCheckFailed, NotConverged, RevertRefused, VersionMismatch, NotDone, RollbackRequested]
+              HealthCheckFailed, NotConverged, RevertRefused, VersionMismatch, NotDone]
   - reasons: [OldServersSecretMissing, OldServersRunVault, OldServersAway, OldTokenRefused, OldServersUnnamed, MoveVolumeLost,
-              VersionsDiffer, SealsDiffer, UnsealKeysMissing, UnsealKeysRefused, AuditDevicesDiffer, MoveFromRemoved, MoveTakenBack,
+              VersionsDiffer, SealsDiffer, UnsealKeysMissing, UnsealKeysRefused, AuditDevicesDiffer, MoveFromRemoved,
               MountUnreachable, TokenReviewNotAllowed]
   - reasons: [ReplacementFailed, DataDoesNotFit]
   - reasons: [SettingsFail]
-    explains: [RestartBlocked, crashes]
+    explains: [RestartBlocked]
     ways: [EditSpec]
   - reasons: [StorageInvalidSize, StorageShrinkNotSupported, StorageResizeFailed, StorageResizeNotSupported,
               StorageClassChangeNotSupported, AuditVolumeMissing, AutopilotRefused]
@@ -117,11 +118,9 @@ classes:
   - reasons: [BackupFailed]
     explains: [BackupStoreUnusable]
     ways: [Backup]
-  - reasons: [BackupBlocked, BackupStoreUnusable, BackupStoreShared, NetworkEgressRulesRequired, VolumeNearlyFull, RestoreTestFailed]
-  - reasons: [RootTokenUnusable, NoLoginAfterRecovery]
-  - reasons: [RecoveryKitMissing, RecoveryKitOutdated, RecoveryKitUsed]
-    ways: [TakeKit]
-  - reasons: [MajorityOnOneNode, MajorityInOneZone]
+  - reasons: [BackupBlocked]
+    explains: [BackupStoreUnusable]
+  - reasons: [BackupStoreUnusable, BackupStoreShared, NetworkEgressRulesRequired, VolumeNearlyFull]
 
   Notice:
   - reasons: [LoginTrustsStranger, RevocationFailed, NobodyCanSignIn, ClientsNotAdmitted, TLSNamesMissing, TLSCertificateExpiring,
@@ -139,11 +138,19 @@ classes:
     ways: [Resume]
   - reasons: [AwaitingPromotion, AwaitingRelease]
     ways: [Promote, Rollback]
+  - reasons: [AwaitingApproval]
+    ways: [Recover]
+  - reasons: [RollbackRequested, MoveTakenBack]
+    ways: [Retry]
+  - reasons: [RestoreTestFailed, RootTokenUnusable, NoLoginAfterRecovery]
+  - reasons: [RecoveryKitMissing, RecoveryKitOutdated, RecoveryKitUsed]
+    ways: [TakeKit]
+  - reasons: [MajorityOnOneNode, MajorityInOneZone]
   - reasons: [TooManyLeases, LeasesGrowing]
     ways: [ListLeases]
   - reasons: [IssuerExpired, CRLExpired, IssuerExpiring, CRLExpiring, SlowStart, AppArmorUnsupported, NoAddress, AuditLogHasSecrets,
               TransitWithoutTLS]
-  - reasons: [OperatorAudienceShared, RecoveryLoginSaltPublic]
+  - reasons: [LoginNotCreated, OperatorAudienceShared, RecoveryLoginSaltPublic]
     ways: [CreateLogin]
   - reasons: [NewerTemplateWaits]
     ways: [Restart]
@@ -151,5 +158,8 @@ classes:
   - reasons: [SpaceReclaimable]
     ways: [Replace]
     quiet: true
-  - reasons: [RecoveryLoginEnabled, RootTokenStored, InspectionFailed, InspectionNotPermitted]
+  - reasons: [LoginKeysUnknown]
+    ways: [CreateLogin]
+    quiet: true
+  - reasons: [NoBackups, RecoveryLoginEnabled, RootTokenStored, InspectionFailed, InspectionNotPermitted]
     quiet: true

@@ -6,9 +6,6 @@ reasons:
   Unsealed:
     under: [OpenBaoSealed=False]
     means: *Sealed
-  SealKeyElsewhere:
-    under: [EtcdEncryptionWarning=False]
-    means: The seal key is in a KMS.
   StaticUnsealInUse:
     under: [ProductionReady=False]
     means: The profile is Hardened, but the seal key is in a Secret.

@@ -19,6 +19,7 @@ PLACES = {
     "OpenBaoTenant": "Condition Provisioned of a tenant",
     "OpenBaoAccess": "Condition Ready of an access",
     "OpenBaoConfiguration": "Condition Ready of a configuration, or `state` of one of its items",
+    "status.problems": "Only the list of problems",
     "status.backup": "`blocked.reason` or `lastFailureReason`",
     "status.backup.restoreTest": "Condition Passed, or `last.reason`",
     "status.upgrade": "What a rolling upgrade checks or waits for",

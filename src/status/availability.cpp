@@ -65,13 +65,10 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
                 "{} servers are ready, and spec.replicas is {}.", facts.ready, facts.replicas)
           : fmt::format("{} of {} servers are ready.", staying, facts.replicas);
   if (facts.leaderless && facts.ready > 0) {
-    return make_condition(
-        condition::kAvailable,
-        ConditionStatus::False,
-        "NoLeader",
-        count +
-            " None of them leads, so nothing can be read or written. What to do: see "
-            "condition Degraded.");
+    return make_condition(condition::kAvailable,
+                          ConditionStatus::False,
+                          "NoLeader",
+                          count + " None of them leads, so nothing can be read or written.");
   }
   if (facts.replicas > 0 && staying >= facts.replicas) {
     const bool all_answer =
@@ -112,7 +109,7 @@ Condition available(const api::Cluster& cluster, const Facts& facts) {
     message += more.empty() ? "" : " " + more;
   }
   if (!facts.problems.empty()) {
-    message += " Condition Degraded says what to do.";
+    message += " Condition Degraded says why.";
   } else if (facts.progress.empty() && facts.restarting.empty()) {
     message += " If this lasts, look at the pods that are not ready: kubectl describe pod NAME.";
   }

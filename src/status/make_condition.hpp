@@ -18,6 +18,18 @@ api::Condition make_condition(std::string_view type,
 /// Unknown, because the cluster is paused.
 api::Condition paused(std::string_view type, std::string message);
 
+/// "a", "a and b", "a, b and c", "a, b, c and 2 more". REQUIRES: there is a name.
+std::string some_of(const std::vector<std::string>& names);
+
+/// Upgrading, BackingUp, Restoring, Restarting, OperationLockBlocked and Paused.
+void set_operations(const api::Cluster& cluster,
+                    const Facts& facts,
+                    std::vector<api::Condition>& list,
+                    std::string_view now);
+
+/// What lets more people at the secrets than have to be.
+std::vector<api::Problem> security_risks(const api::Cluster& cluster, const Facts& facts);
+
 /// Whether clients are served.
 api::Condition available(const api::Cluster& cluster, const Facts& facts);
 
@@ -67,10 +79,11 @@ void set_warnings(const api::Cluster& cluster,
                   std::vector<api::Condition>& list,
                   std::string_view now);
 
-/// Ready, Reconciling and Stalled. REQUIRES: the list has Available, Degraded and Upgrading of
-/// these facts.
+/// Ready, Reconciling and Stalled. `stalled` is that of the diagnosis. REQUIRES: the list has
+/// Available of these facts.
 void set_readiness(const api::Cluster& cluster,
                    const Facts& facts,
+                   const api::Problem& stalled,
                    std::vector<api::Condition>& list,
                    std::string_view now);
 

@@ -5,8 +5,6 @@
 
 #include "baokeeper/api/problem.hpp"
 
-#include <algorithm>
-
 namespace baokeeper::status {
 
 using api::Condition;
@@ -16,35 +14,6 @@ namespace condition = api::condition;
 namespace {
 
 api::Problem said_by(const Condition& condition) { return {condition.reason, condition.message}; }
-
-/// Why the operator cannot go on by itself. `list` has the conditions of the same facts.
-api::Problem stalled_by(const api::Cluster& cluster,
-                        const Facts& facts,
-                        const std::vector<Condition>& list) {
-  const Condition& available = *api::find(list, condition::kAvailable);
-  const Condition& degraded = *api::find(list, condition::kDegraded);
-  if (cluster.profile() == api::Profile::Unset) {
-    return said_by(available);
-  }
-  const bool taken_back = facts.upgrade.state == Upgrade::State::TakenBack;
-  if (taken_back && degraded.status == ConditionStatus::False) {
-    // Spec still asks for a release that is not tried again by itself.
-    return said_by(*api::find(list, condition::kUpgrading));
-  }
-  const bool stopped = taken_back || facts.upgrade.state == Upgrade::State::Failed ||
-                       facts.restoring.state == Restoring::State::Unknown ||
-                       facts.restoring.state == Restoring::State::Orphaned;
-  const bool serves =
-      available.status == ConditionStatus::True || available.reason == "LeaderNotAnswering";
-  const bool stuck = std::any_of(
-      facts.problems.begin(), facts.problems.end(), [serves](const api::Problem& problem) {
-        return problem.needs_person && (!serves || problem.reason.blocks_ready());
-      });
-  if (facts.refused || stopped || stuck) {
-    return said_by(degraded);
-  }
-  return facts.settings_fail ? api::Problem{"SettingsFail", facts.restarting} : api::Problem{};
-}
 
 /// What the operator is doing to bring the cluster to its spec.
 api::Problem work_of(const Facts& facts) {
@@ -127,6 +96,7 @@ std::string ready_message(const Facts& facts, const std::vector<Condition>& list
 
 void set_readiness(const api::Cluster& cluster,
                    const Facts& facts,
+                   const api::Problem& stalled,
                    std::vector<Condition>& list,
                    std::string_view now) {
   const auto set = [&](std::string_view type,
@@ -136,13 +106,12 @@ void set_readiness(const api::Cluster& cluster,
     api::set_condition(
         list, make_condition(type, status, reason, message), cluster.generation, now);
   };
-  const api::Problem stalled = stalled_by(cluster, facts, list);
   // A refusal is about this spec. Anything else may be left from the spec before: Helm and Flux
   // would call the edit that mends it a failure, and might roll it back.
   const bool is_refused = facts.refused || cluster.profile() == api::Profile::Unset;
   if (facts.edit_may_mend && !stalled.reason.empty() && !is_refused && !facts.paused) {
     const std::string message =
-        "spec was changed. The operator is finding out whether that mends this: " + stalled.message;
+        "spec was changed. The operator is finding out whether that ends " + stalled.reason + ".";
     set(condition::kReady, ConditionStatus::False, "SpecChanged", message);
     set(condition::kReconciling, ConditionStatus::True, "SpecChanged", message);
     set(condition::kStalled, ConditionStatus::False, "SpecChanged", message);

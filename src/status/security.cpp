@@ -4,6 +4,7 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/seal.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
@@ -61,12 +62,11 @@ bool logs_secrets(const kube::Object& device) {
   return api::audit_flag(api::raw_audit_options(device), "log_raw").value_or(false);
 }
 
-/// Outside of profile Development it is there only while it has something to say.
-std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts& facts) {
-  constexpr auto kType = condition::kSecurityRisk;
-  const bool is_development = cluster.profile() == api::Profile::Development;
+}  // namespace
+
+std::vector<api::Problem> security_risks(const api::Cluster& cluster, const Facts& facts) {
   std::vector<api::Problem> risks;
-  if (facts.root_token_kept && is_development) {
+  if (facts.root_token_kept && cluster.profile() == api::Profile::Development) {
     risks.push_back(
         {"RootTokenStored",
          fmt::format("The root token is in Secret {}, and whoever reads it may do everything. "
@@ -87,18 +87,30 @@ std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts&
                      "TLS. Set spec.unseal.transit.address to an https:// address."});
   }
   risks.insert(risks.end(), facts.login_risks.begin(), facts.login_risks.end());
-  const ConditionStatus status = risks.empty() ? ConditionStatus::Unknown : ConditionStatus::True;
   if (!facts.logins_unknown.empty()) {
     risks.push_back({"LoginKeysUnknown", facts.logins_unknown});
   }
-  if (!risks.empty()) {
-    std::string message = risks.front().message;
+  return risks;
+}
+
+namespace {
+
+/// Outside of profile Development it is there only while it has something to say.
+std::optional<Condition> security_risk(const api::Cluster& cluster, const Facts& facts) {
+  constexpr auto kType = condition::kSecurityRisk;
+  if (const auto risks = security_risks(cluster, facts); !risks.empty()) {
+    const api::Problem& first = risks.front();
+    std::vector<std::string> others;
     for (const api::Problem& risk : std::span(risks).subspan(1)) {
-      message += fmt::format(" Also {}: {}", risk.reason, risk.message);
+      others.push_back(risk.reason);
     }
-    return make_condition(kType, status, risks.front().reason, std::move(message));
+    return make_condition(
+        kType,
+        first.reason == "LoginKeysUnknown" ? ConditionStatus::Unknown : ConditionStatus::True,
+        first.reason,
+        sentences({first.message, others.empty() ? "" : "Also: " + some_of(others) + "."}));
   }
-  if (!is_development) {
+  if (cluster.profile() != api::Profile::Development) {
     return std::nullopt;
   }
   return make_condition(
@@ -129,17 +141,7 @@ void set_security(const api::Cluster& cluster,
     api::remove_condition(list, condition::kSecurityRisk);
   }
   if (!api::has_static_seal(cluster)) {
-    const std::string secret = api::seal_secret_name(cluster);
-    const std::string login =
-        secret.empty() ? std::string()
-                       : fmt::format(
-                             " Secret {} has the login to it: let only administrators read "
-                             "Secrets in this namespace.",
-                             secret);
-    set(make_condition(condition::kEtcdEncryptionWarning,
-                       ConditionStatus::False,
-                       "SealKeyElsewhere",
-                       "The seal key is not in Kubernetes." + login));
+    api::remove_condition(list, condition::kEtcdEncryptionWarning);
     return;
   }
   set(make_condition(condition::kEtcdEncryptionWarning,

@@ -1,8 +1,7 @@
 #include "baokeeper/status/summary.hpp"
 
+#include "diagnosis/findings.hpp"
 #include "make_condition.hpp"
-
-#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -39,33 +38,32 @@ bool has_served(std::string_view phase) {
   return phase == "Running" || phase == "Upgrading" || phase == "Replacing" || phase == "BackingUp";
 }
 
-Condition degraded(const Facts& facts) {
-  std::vector<api::Problem> problems = facts.problems;
-  if (!facts.upgrade.degraded_reason.empty()) {
-    // A spec that is refused was edited after the upgrade stopped: its words are the news.
-    // An outage is more urgent than the upgrade.
-    const bool is_down = !problems.empty() && problems.front().reason == "QuorumLost";
-    const auto where = facts.refused || is_down ? problems.end() : problems.begin();
-    problems.insert(where, {facts.upgrade.degraded_reason, facts.upgrade.message, true});
-  }
-  if (!problems.empty()) {
-    const Reason reason = problems.front().reason;
-    std::vector<std::string> messages;
-    for (const api::Problem& problem : problems) {
-      messages.push_back(problem.reason == reason
-                             ? problem.message
-                             : fmt::format("Also {}: {}", problem.reason, problem.message));
-    }
-    return make_condition(condition::kDegraded, ConditionStatus::True, reason, sentences(messages));
+/// `is_ready`: what condition Ready says of the same facts.
+Condition degraded(const Facts& facts, const Diagnosis& diagnosis, bool is_ready) {
+  constexpr auto kType = condition::kDegraded;
+  if (const api::Problem& worst = diagnosis.degraded; !worst.reason.empty()) {
+    return make_condition(kType, ConditionStatus::True, worst.reason, worst.message);
   }
   if (facts.paused) {
-    return make_condition(condition::kDegraded,
-                          ConditionStatus::False,
-                          "Paused",
-                          "spec.paused is true: nobody looks for problems.");
+    return make_condition(
+        kType, ConditionStatus::False, "Paused", "spec.paused is true: nobody looks for problems.");
   }
-  return make_condition(
-      condition::kDegraded, ConditionStatus::False, "Reconciling", "No problem is known.");
+  return make_condition(kType,
+                        ConditionStatus::False,
+                        is_ready ? Reason("AsSpecified") : Reason("Reconciling"),
+                        "No problem is known.");
+}
+
+/// A notice does not hide what the operator is doing, unless that waits for a person.
+void write_diagnosis(const Diagnosis& diagnosis, const Condition& ready, kube::Object& status) {
+  const bool is_shown = !diagnosis.headline.reason.empty() &&
+                        (!diagnosis.degraded.reason.empty() || diagnosis.headline.needs_person ||
+                         ready.status == ConditionStatus::True);
+  status["reason"] = (is_shown ? diagnosis.headline.reason : ready.reason).text();
+  status["message"] = is_shown ? diagnosis.headline.message : ready.message;
+  if (!diagnosis.problems.empty()) {
+    status["problems"] = api::to_json(diagnosis.problems);
+  }
 }
 
 bool looked_at_tls(const Facts& facts) {
@@ -197,111 +195,6 @@ Condition sealed(const Facts& facts) {
                         "Every server that answered is unsealed.");
 }
 
-Condition upgrading(const Upgrade& upgrade) {
-  constexpr auto kType = condition::kUpgrading;
-  switch (upgrade.state) {
-    case Upgrade::State::Running:
-      return make_condition(kType,
-                            ConditionStatus::True,
-                            upgrade.reason.empty() ? "InProgress" : upgrade.reason,
-                            upgrade.message);
-    case Upgrade::State::Paused:
-      return make_condition(kType, ConditionStatus::True, "UpgradePaused", upgrade.message);
-    case Upgrade::State::Failed:
-    case Upgrade::State::TakenBack:
-      return make_condition(kType, ConditionStatus::False, upgrade.reason, upgrade.message);
-    case Upgrade::State::Waiting:
-      return make_condition(kType, ConditionStatus::False, "UpgradePending", upgrade.message);
-    case Upgrade::State::None:
-      break;
-  }
-  return make_condition(kType, ConditionStatus::False, "Idle", "No upgrade is under way.");
-}
-
-Condition backing_up(const Backup& backup) {
-  using State = Backup::State;
-  const auto reason = [&backup]() -> Reason {
-    switch (backup.state) {
-      case State::Running:
-        return "InProgress";
-      case State::Blocked:
-        return "BackupBlocked";
-      case State::Failed:
-        return "BackupFailed";
-      case State::Idle:
-        break;
-    }
-    return "Idle";
-  };
-  const bool running = backup.state == State::Running;
-  return make_condition(condition::kBackingUp,
-                        running ? ConditionStatus::True : ConditionStatus::False,
-                        reason(),
-                        backup.message);
-}
-
-Condition lock_blocked(const Upgrade& upgrade) {
-  constexpr auto kType = condition::kOperationLockBlocked;
-  return upgrade.lock_reason.empty()
-             ? make_condition(kType,
-                              ConditionStatus::False,
-                              "NotBlocked",
-                              "No upgrade waits for another operation to end.")
-             : make_condition(
-                   kType, ConditionStatus::True, upgrade.lock_reason, upgrade.lock_message);
-}
-
-Condition held(const Facts& facts) {
-  return facts.paused
-             ? make_condition(condition::kPaused,
-                              ConditionStatus::True,
-                              "Paused",
-                              "spec.paused is true: nothing is repaired, restarted or rotated.")
-             : make_condition(condition::kPaused,
-                              ConditionStatus::False,
-                              "NotPaused",
-                              "The operator looks after the cluster.");
-}
-
-Condition restarting(const api::Cluster& cluster, const Facts& facts) {
-  constexpr auto kType = condition::kRestarting;
-  if (!facts.restarting.empty()) {
-    return make_condition(kType, ConditionStatus::True, "RestartInProgress", facts.restarting);
-  }
-  if (!facts.older_servers.empty()) {
-    return make_condition(
-        kType,
-        ConditionStatus::False,
-        "NewerTemplateWaits",
-        fmt::format("These servers still run the program of an earlier release of the operator: "
-                    "{}. This release's fixes reach them with their next restart{}.{} To restart "
-                    "them one by one, set spec.runtime.restartAt to a new value, or run: kubectl "
-                    "baokeeper restart {} -n {}",
-                    fmt::join(facts.older_servers, ", "),
-                    facts.reads_briefly
-                        ? "; until then a restore fails whose upload takes longer than 30 s"
-                        : "",
-                    facts.gives_old_values
-                        ? " Until then standbys can give clients old values, and lose revocations."
-                        : "",
-                    cluster.key.name,
-                    cluster.key.namespace_));
-  }
-  return make_condition(kType, ConditionStatus::False, "Idle", "No restart is under way.");
-}
-
-Condition restoring(const Restoring& restoring) {
-  using State = Restoring::State;
-  if (restoring.state == State::None) {
-    return make_condition(
-        condition::kRestoring, ConditionStatus::False, "Idle", "No restore holds the cluster.");
-  }
-  const Reason reason = restoring.state == State::Running   ? Reason("InProgress")
-                        : restoring.state == State::Unknown ? Reason("RestoreUnknown")
-                                                            : Reason("RestoreHoldOrphaned");
-  return make_condition(condition::kRestoring, ConditionStatus::True, reason, restoring.message);
-}
-
 /// "" while nobody looks and not every server is there.
 std::string phase(const api::Cluster& cluster, const Facts& facts) {
   const std::string before = cluster.phase();
@@ -371,17 +264,18 @@ kube::Object summarize_deletion(const api::Cluster& cluster,
                                 const Facts& facts,
                                 std::string_view now) {
   auto conditions = api::parse_conditions(kube::at(cluster.status, {"conditions"}));
+  const Diagnosis diagnosis = diagnosis_of(cluster, facts, conditions, now);
   const std::string message =
       facts.problems.empty()
           ? fmt::format("The cluster is being deleted, and that waits for {}.", facts.progress)
-          : "The cluster cannot be deleted yet. " + facts.problems.front().message;
+          : "The cluster cannot be deleted yet. " + diagnosis.problems.front().message;
   api::set_condition(
       conditions,
       make_condition(condition::kAvailable, ConditionStatus::False, "Deleting", message),
       cluster.generation,
       now);
   if (!facts.problems.empty()) {
-    api::set_condition(conditions, degraded(facts), cluster.generation, now);
+    api::set_condition(conditions, degraded(facts, diagnosis, false), cluster.generation, now);
   }
   for (const auto type : {condition::kReady, condition::kReconciling}) {
     const auto value = type == condition::kReady ? ConditionStatus::False : ConditionStatus::True;
@@ -396,6 +290,7 @@ kube::Object summarize_deletion(const api::Cluster& cluster,
     }
   }
   status["observedGeneration"] = cluster.generation;
+  write_diagnosis(diagnosis, *api::find(conditions, condition::kReady), status);
   status["conditions"] = api::to_json(conditions);
   return status;
 }
@@ -406,7 +301,6 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
     api::set_condition(conditions, std::move(made), cluster.generation, now);
   };
   set(available(cluster, facts));
-  set(degraded(facts));
   if (looked_at_tls(facts) || facts.paused || cluster.profile() == api::Profile::Unset ||
       api::find(conditions, condition::kTlsReady) == nullptr) {
     set(tls(cluster, facts));
@@ -419,19 +313,14 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   if ((asked && !facts.leadership_moves) || api::find(conditions, condition::kLeader) == nullptr) {
     set(leader(facts));
   }
-  set(upgrading(facts.upgrade));
-  set(lock_blocked(facts.upgrade));
-  set(backing_up(facts.backup));
+  set_operations(cluster, facts, conditions, now);
   set_recovery_kit(cluster, facts, conditions, now);
-  set(restoring(facts.restoring));
   set_security(cluster, facts, conditions, now);
   set_images(cluster, facts, conditions, now);
   set_ingress(cluster, facts, conditions, now);
   set_read_replicas(cluster, facts, conditions, now);
   set_app_armor(cluster, facts, conditions, now);
   set_warnings(cluster, facts, conditions, now);
-  set(held(facts));
-  set(restarting(cluster, facts));
   if (facts.waiting.empty()) {
     api::remove_condition(conditions, condition::kRequestsWaiting);
   } else {
@@ -460,9 +349,13 @@ kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::str
   } else {
     api::remove_condition(conditions, condition::kStandby);
   }
-  set_readiness(cluster, facts, conditions, now);
+  const Diagnosis diagnosis = diagnosis_of(cluster, facts, conditions, now);
+  set_readiness(cluster, facts, diagnosis.stalled, conditions, now);
+  const Condition ready = *api::find(conditions, condition::kReady);
+  set(degraded(facts, diagnosis, ready.status == ConditionStatus::True));
 
   kube::Object status;
+  write_diagnosis(diagnosis, ready, status);
   if (const std::string now_in = phase(cluster, facts); !now_in.empty()) {
     status["phase"] = now_in;
   }

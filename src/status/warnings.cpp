@@ -15,6 +15,7 @@ api::Condition warnings_condition(const api::Cluster& cluster,
                                   const api::WarningsStatus& found) {
   using api::ConditionStatus;
   constexpr auto kType = api::condition::kWarnings;
+  constexpr std::size_t kLongest = 285;  // status.problems has each of them
   std::vector<std::string> messages;
   for (const auto* list : {&found.active, &found.unchecked}) {
     for (const api::Warning& warning : *list) {
@@ -23,11 +24,13 @@ api::Condition warnings_condition(const api::Cluster& cluster,
   }
   if (!found.active.empty()) {
     return make_condition(
-        kType, ConditionStatus::True, found.active.front().reason, sentences(messages));
+        kType, ConditionStatus::True, found.active.front().reason, sentences(messages, kLongest));
   }
   if (!found.unchecked.empty()) {
-    return make_condition(
-        kType, ConditionStatus::Unknown, found.unchecked.front().reason, sentences(messages));
+    return make_condition(kType,
+                          ConditionStatus::Unknown,
+                          found.unchecked.front().reason,
+                          sentences(messages, kLongest));
   }
   if (const auto blocker = api::blocker(api::Action::Inspect, cluster)) {
     return make_condition(kType,

@@ -32,6 +32,9 @@ const std::vector<Owner>& owners() {
       {kOperationsManager, members_of_operations()},
       {kStatusManager,
        {"phase",
+        "reason",
+        "message",
+        "problems",
         "activeLeader",
         "readyReplicas",
         "readReplicas",
@@ -139,22 +142,18 @@ kube::Object left_over(const kube::Object& status,
 Error told(Error why) {
   if (why.kind == ErrorKind::Invalid) {
     why.reason = kStatusRefused;
-    why.message = "The API server refuses the cluster's status (" + why.message +
-                  "). Before 1.33, Kubernetes checks spec for such a write, too. Bring the "
-                  "definitions of the operator's release with helm upgrade or baokeeper crds "
-                  "apply, or correct the field that it names.";
+    why.message =
+        "The API server refuses the cluster's status. Install the CRDs of this release, "
+        "or correct the field that it names: " +
+        why.message;
     return why;
   }
   if (why.kind != ErrorKind::Misconfigured || why.reason != kube::kFieldNotInSchema) {
     return why;
   }
   why.reason = "CRDOutdated";
-  why.message =
-      "The CustomResourceDefinitions in this Kubernetes are of another release than the operator "
-      "(" +
-      why.message +
-      "). Helm never upgrades them. Bring those of the operator's release: kubectl apply "
-      "--server-side --force-conflicts -f config/crd";
+  why.message = "The CRDs are of another release than the operator (" + why.message +
+                "). Upgrade the chart with crds.install: true, or run baokeeper crds apply.";
   return why;
 }
 

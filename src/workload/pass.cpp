@@ -62,12 +62,14 @@ void Pass::failed(const Error& why, const std::string& what) {
   const bool expected = why.kind == ErrorKind::Conflict || why.kind == ErrorKind::Cancelled ||
                         is_unknown_outcome(why.kind);
   if (!expected) {
-    if (why.kind == ErrorKind::Forbidden && !services.settings.tenant_role.empty()) {
-      problem(why.shown_reason(),
-              "The operator has rights only where an OpenBaoTenant is: create one for this "
-              "namespace if it has none.");
-    }
-    problem(why.shown_reason(), fmt::format("{}: {}", what, why.message));
+    const bool needs_tenant =
+        why.kind == ErrorKind::Forbidden && !services.settings.tenant_role.empty();
+    problem(why.shown_reason(),
+            fmt::format(
+                "{}{}: {}",
+                needs_tenant ? "Create an OpenBaoTenant for this namespace if it has none. " : "",
+                what,
+                why.message));
     forbidden = forbidden || why.kind == ErrorKind::Forbidden;
   }
   if (!is_transient(why.kind) && why.kind != ErrorKind::Cancelled) {

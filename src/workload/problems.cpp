@@ -11,10 +11,16 @@ void Problems::begin_pass(std::optional<api::Problem> stored) {
   }
   repeat_from(0);
   conclusive_ = true;
+  passes_ = std::min(passes_ + 1, 2);
   if (stored && !is_reported(stored->reason)) {
     only_stored_ = stored->reason;
     reported_.push_back(std::move(*stored));
   }
+}
+
+void Problems::recall(std::vector<api::Problem> listed) {
+  std::erase_if(listed, [this](const api::Problem& one) { return is_reported(one.reason); });
+  reported_.insert(reported_.end(), listed.begin(), listed.end());
 }
 
 void Problems::repeat_from(std::size_t count) {
@@ -33,12 +39,6 @@ void Problems::found(api::Problem problem) {
   if (std::ranges::find(current_, problem) == current_.end()) {
     current_.push_back(std::move(problem));
   }
-}
-
-void Problems::found_first(api::Problem problem) {
-  found(problem);
-  const auto added = std::ranges::find(current_, problem);
-  std::rotate(current_.begin(), added, added + 1);
 }
 
 void Problems::unchanged(const Reason& reason) {

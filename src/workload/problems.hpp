@@ -20,14 +20,16 @@ class Problems {
  public:
   /// `stored` is the problem that the cluster's status reports.
   void begin_pass(std::optional<api::Problem> stored);
+  /// Whether this process has not begun a second pass yet.
+  bool is_first_pass() const { return passes_ < 2; }
+  /// After begin_pass(): the other problems that status lists, which count as reported, too.
+  void recall(std::vector<api::Problem> listed);
   /// The checks that ran after the first `count` problems were found will run again.
   void repeat_from(std::size_t count);
   /// The pass has not run all checks, or they lacked facts, so its silence clears nothing.
   void mark_incomplete() { conclusive_ = false; }
 
   void found(api::Problem problem);
-  /// The same for one that is to be reported before all that were found so far.
-  void found_first(api::Problem problem);
   void unchanged(const Reason& reason);
   /// The same for the problems with this subject. Status stores no subject, so a problem that is
   /// known only from there is unknown. False: nothing had to be kept.
@@ -49,6 +51,7 @@ class Problems {
   std::vector<api::Problem> reported_;
   Reason only_stored_;  // no check of this process has found it
   bool conclusive_ = true;
+  int passes_ = 0;  // counted up to two
 };
 
 }  // namespace baokeeper::workload

@@ -1,9 +1,11 @@
 // The table of all steps of a pass, and the loop that runs them.
 #include "steps.hpp"
 
+#include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 
+#include <algorithm>
 #include <span>
 #include <utility>
 
@@ -140,19 +142,43 @@ async::Task<void> run_rounds(Pass& pass) {
   pass.poll_after(std::chrono::seconds{1});
 }
 
-std::optional<api::Problem> stored_problem(const Pass& pass) {
+/// What the checks of the last operator found. Notices and a stopped upgrade are not among that.
+std::vector<api::Problem> listed_problems(const api::Cluster& cluster) {
+  const auto upgrading = api::read_condition(cluster.status, api::condition::kUpgrading);
+  std::vector<api::Problem> found;
+  for (const api::RankedProblem& one : api::ranked_problems(cluster.status)) {
+    if (one.reason.appears_under("Degraded=True") &&
+        one.problem_class == api::ranking_of(one.reason).problem_class &&
+        !(upgrading && upgrading->reason == one.reason)) {
+      found.push_back({one.reason, one.message, one.needs_person, {}, one.ways, one.subjects});
+    }
+  }
+  return found;
+}
+
+void recall_problems(Pass& pass) {
   const auto& error = pass.workload.last_error;
   if (!error) {
-    return std::nullopt;
+    pass.problems.begin_pass(std::nullopt);
+    return;
   }
+  std::vector<api::Problem> listed = listed_problems(pass.cluster);
+  const auto same = std::ranges::find(listed, error->reason, &api::Problem::reason);
   const auto stalled = api::read_condition(pass.cluster.status, api::condition::kStalled);
-  return api::Problem{error->reason, error->message, stalled && stalled->reason == error->reason};
+  api::Problem stored = same == listed.end() ? api::Problem{error->reason, {}} : *same;
+  stored.message = error->message;
+  stored.needs_person =
+      same == listed.end() ? stalled && stalled->reason == error->reason : same->needs_person;
+  pass.problems.begin_pass(std::move(stored));
+  if (pass.problems.is_first_pass()) {
+    pass.problems.recall(std::move(listed));
+  }
 }
 
 }  // namespace
 
 async::Task<void> run_steps(Pass& pass) {
-  pass.problems.begin_pass(stored_problem(pass));
+  recall_problems(pass);
   if (pass.cluster.deleting || pass.cluster.paused()) {
     pass.memory.health.leader.at.reset();
   }

@@ -2,6 +2,7 @@
 
 import collections
 import re
+import statistics
 import unittest
 
 from dev.schemagen import reasons, reasons_reference
@@ -32,6 +33,13 @@ class Reasons(unittest.TestCase):
         ranked = reasons.rankings(reasons_reference.ROOT)
         place = {name: index for index, (name, _) in enumerate(ranked)}
         self.assertEqual([(name, other) for name, entry in ranked for other in entry["explains"] if place[other] <= place[name]], [])
+
+    def test_degraded_is_short_in_the_stories(self):
+        stories = "".join(story.read_text(encoding="utf-8") for story in (reasons_reference.ROOT / "test/scenario/stories").rglob("*.txt"))
+        lengths = [len(message) for message in set(re.findall(r"^Degraded=True \w+: (.*)", stories, re.MULTILINE))]
+        self.assertGreater(len(lengths), 100)
+        self.assertLessEqual(statistics.median(lengths), 140)
+        self.assertLessEqual(max(lengths), 600)
 
     def test_what_the_stories_show_is_listed_in_its_place(self):
         """The compiler checks names, but neither their places nor the reasons that Kubernetes supplies."""

@@ -6,7 +6,7 @@ target_sources(scenario PRIVATE commands/setup_commands.cpp commands/management_
 target_sources(scenario PRIVATE commands/change_commands.cpp commands/access_commands.cpp commands/worst_day_commands.cpp)
 target_sources(scenario PRIVATE witness.cpp commands/rehearsal_commands.cpp)
 target_sources(scenario PRIVATE promises/kit_promise.cpp commands/kit_commands.cpp)
-target_sources(scenario PRIVATE promises/least_rights.cpp)
+target_sources(scenario PRIVATE promises/least_rights.cpp promises/message_promise.cpp)
 target_sources(scenario PRIVATE promises/snapshot_invariants.cpp)
 target_sources(scenario PRIVATE commands/warning_commands.cpp commands/node_commands.cpp promises/spread_invariant.cpp promises/leader_invariant.cpp)
 target_include_directories(scenario PUBLIC ${CMAKE_SOURCE_DIR}/test)

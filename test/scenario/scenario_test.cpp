@@ -1,6 +1,7 @@
 // Every *.txt beside this file is a story: commands and the trace they give. See script.hpp for the
 // form.
 #include "scenario/known_calls.hpp"
+#include "scenario/promises/message_promise.hpp"
 #include "scenario/script.hpp"
 #include "scenario/stage.hpp"
 #include "scenario/witness.hpp"
@@ -22,10 +23,12 @@ class Scenario : public testing::TestWithParam<std::string> {};
 
 TEST_P(Scenario, Trace) {
   Stage stage;
+  const MessagePromise messages(stage.world());
   const std::string differences = run_script(
       load_script(GetParam()), [&](const std::string& line) { return stage.perform(line); });
   EXPECT_EQ(differences, "") << "Read the differences; BAOKEEPER_REWRITE=1 writes them";
   witness_end(stage);
+  EXPECT_TRUE(messages.breaches().empty()) << messages.breaches();
   EXPECT_TRUE(stage.world().fleet.monitor().violations().empty())
       << stage.world().fleet.monitor().violations().front();
   const auto known = calls_under_contract();

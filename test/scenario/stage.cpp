@@ -174,6 +174,7 @@ std::string Stage::perform(const std::string& line) {
       {"registries", &Stage::registries},
       {"images", &Stage::images},
       {"until", &Stage::until},
+      {"problems", &Stage::problems},
       {"restart-operator", &Stage::restart},
       {"stop-operator", &Stage::stop_operator},
       {"terminate-operator", &Stage::terminate},

@@ -87,6 +87,7 @@ class Stage {
   std::string schema(Arguments& arguments);
   std::string account(Arguments& arguments);
   std::string claim(Arguments& arguments);
+  std::string problems(Arguments& arguments);
   std::string show(Arguments& arguments);
   std::string servers(Arguments& arguments);
   std::string audit_devices(Arguments& arguments);

@@ -4,6 +4,7 @@
 #include "scenario/witness.hpp"
 
 #include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/diagnosis/diagnosis.hpp"
 
 #include <fmt/format.h>
 
@@ -13,7 +14,23 @@
 
 namespace baokeeper::scenario {
 
-/// show NAME: phase and every condition.
+namespace {
+
+std::string ways_out(const api::RankedProblem& problem) {
+  std::string text;
+  for (const api::WayOut& way : problem.ways) {
+    text += fmt::format("  -> {}", enum_name(way.action));
+    for (const std::string& part : {way.subject, way.value}) {
+      text += part.empty() ? "" : " " + part;
+    }
+    text += way.when.empty() ? "\n" : " (" + way.when + ")\n";
+  }
+  return text;
+}
+
+}  // namespace
+
+/// show NAME: phase and every condition. Degraded has the ways out of the first problem.
 std::string Stage::show(Arguments& arguments) {
   std::string name;
   arguments >> name;
@@ -30,6 +47,29 @@ std::string Stage::show(Arguments& arguments) {
                         api::to_string(condition.status),
                         condition.reason,
                         condition.message);
+    if (condition.type == api::condition::kDegraded &&
+        condition.status == api::ConditionStatus::True) {
+      const auto listed = api::ranked_problems(status);
+      text += listed.empty() ? "" : ways_out(listed.front());
+    }
+  }
+  return text;
+}
+
+/// problems NAME: what `kubectl get` shows, and each entry of status.problems with its ways out.
+std::string Stage::problems(Arguments& arguments) {
+  std::string name;
+  arguments >> name;
+  const auto object = world_.object(kube::kOpenBaoClusters, name);
+  const auto& status = kube::object_at(object, {"status"});
+  std::string text = fmt::format("reason {}\n", kube::text_at(status, {"reason"}));
+  for (const auto& problem : api::ranked_problems(status)) {
+    text += fmt::format("{} {}{}: {}\n",
+                        enum_name(problem.problem_class),
+                        problem.reason,
+                        problem.needs_person ? ", needs a person" : "",
+                        problem.message);
+    text += ways_out(problem);
   }
   return text;
 }

@@ -93,6 +93,9 @@ void World::start_operator(const std::function<void(OperatorLife&)>& prepare) {
       life.metrics,
       [this](workload::Notice notice) {
         check_words(*this, notice.note);
+        if (hear) {
+          hear(notice.note);
+        }
         notices.push_back(fmt::format("{} {} {}: {}",
                                       notice.warning ? "Warning" : "Normal",
                                       notice.reason,

@@ -94,6 +94,7 @@ class World {
 
   /// What the operator said, oldest first: "Normal Running c: The cluster ...".
   std::vector<std::string> notices;
+  std::function<void(std::string_view note)> hear;  // of each Event
   /// Every request of every life that wrote something.
   std::vector<sim::JournalEntry> writes() const;
   /// Every kind of call that any life made to the API server, see JournalEntry::call(). Never

@@ -1,6 +1,6 @@
 // What status says about a cluster: phase, conditions, counts. Pure: facts in, status out; equal
 // facts give an equal status, so that nothing is written when nothing changed. Types and reasons:
-// api/conditions.hpp. Where several problems are found, Degraded has the reason of the first.
+// api/conditions.hpp. Problems are ranked by status/diagnose.hpp.
 #pragma once
 
 #include "baokeeper/api/cluster.hpp"
@@ -174,9 +174,10 @@ struct Facts {
   std::string app_armor_refused;  // sentence while a node refuses a pod for it
   std::string progress;           // what an unfinished initialization waits for
   std::vector<api::Problem> problems;
-  bool edit_may_mend = false;  // it was Stalled, and spec was edited a moment ago
-  bool rolls_out = false;      // pods do not have the template yet that this spec asks for
-  bool shrinks = false;        // more servers run than spec asks for
+  std::vector<api::Problem> notices;  // what lasts, and does not make the cluster Degraded
+  bool edit_may_mend = false;         // it was Stalled, and spec was edited a moment ago
+  bool rolls_out = false;             // pods do not have the template yet that this spec asks for
+  bool shrinks = false;               // more servers run than spec asks for
   bool settings_fail = false;  // a server crashes with changed settings: `restarting` says it
   bool seal_changes = false;   // the data gets another seal, or the static seal another key
   std::string waiting;         // sentences about requests that something holds back
@@ -202,7 +203,8 @@ kube::Object summarize_deletion(const api::Cluster& cluster,
                                 std::string_view now_text);
 
 /// The members of `status` that the status manager applies: phase, activeLeader, readyReplicas,
-/// currentVersion, readReplicas, observedGeneration, conditions. `now_text`: RFC 3339, for
+/// currentVersion, readReplicas, observedGeneration, conditions, problems, reason, message.
+/// `now_text`: RFC 3339, for
 /// conditions that change.
 kube::Object summarize(const api::Cluster& cluster, const Facts& facts, std::string_view now_text);
 

@@ -14,12 +14,13 @@
 #include "operation_facts.hpp"
 #include "pod_problems.hpp"
 #include "raft_facts.hpp"
+#include "transitions.hpp"
 
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/telemetry/log.hpp"
 
@@ -99,11 +100,7 @@ void note_blocked_restart(Pass& pass) {
   if (pass.debounce("RestartBlocked", since, kBlockedPatience)) {
     pass.problem(
         "RestartBlocked",
-        fmt::format(
-            "The servers restart for a changed template, and that has been waiting for minutes: {} "
-            "It goes on by itself afterwards. To see more: kubectl describe statefulset {}.",
-            pass.rollout.restart_waits,
-            api::stateful_set_name(pass.cluster)));
+        "A restart of the servers has been waiting for minutes: " + pass.rollout.restart_waits);
   }
 }
 
@@ -113,17 +110,11 @@ void note_missing_prerequisites(Pass& pass) {
   const bool silent = pass.objects.held_back && pass.problems.current().empty();
   if (pass.debounce("PrerequisitesMissing", silent ? "held back" : "", kTroublePatience)) {
     pass.problem("PrerequisitesMissing",
-                 fmt::format("The StatefulSet waits for Secrets that its pods mount: {} (key "
-                             "\"key\"){}. The operator makes them. If this lasts, look at its log "
-                             "and at its rights on Secrets in this namespace.",
-                             api::unseal_key_name(pass.cluster),
-                             pass.cluster.tls_enabled()
-                                 ? fmt::format(" and {}", api::tls_server_secret_name(pass.cluster))
-                                 : std::string()));
+                 "The servers wait for Secrets that the operator has not created. Check its log, "
+                 "and its rights on Secrets in this namespace.");
   }
 }
 
-/// The last of all problems: as the reason of Degraded it says that the servers have none.
 void note_backup_problem(Pass& pass, WallTime now) {
   auto problem = backup_problem(pass.cluster, now, pass.problems.is_reported("BackupFailed"));
   if (problem && !pass.facts.paused) {
@@ -131,30 +122,64 @@ void note_backup_problem(Pass& pass, WallTime now) {
   }
 }
 
-/// Clients of an empty cluster get wrong answers, so only an outage is more urgent.
 void note_store_problems(Pass& pass) {
   if (pass.facts.paused || !at(pass.cluster.spec, schema::kSpec.backup).is_object()) {
     return;
   }
-  const auto& found = pass.problems.current();
-  const bool is_stopped = std::ranges::any_of(found, [&pass](const api::Problem& problem) {
-    return problem.reason == "QuorumLost" ||
-           (problem.needs_person && (pass.facts.active.empty() || problem.reason.blocks_ready()));
-  });
-  const bool backups_tell = std::ranges::any_of(found, [](const api::Problem& problem) {
-    return problem.reason == "BackupFailed" || problem.reason == "BackupBlocked";
-  });
-  auto unusable = api::store_problem(api::backup_status(pass.cluster),
-                                     pass.problems.is_reported(api::kBackupStoreUnusable));
-  if (unusable && !backups_tell) {
-    pass.problems.found(std::move(*unusable));
+  const bool was_unusable = pass.problems.is_reported(api::kBackupStoreUnusable);
+  for (const auto& problem : {api::store_problem(api::backup_status(pass.cluster), was_unusable),
+                              api::other_data_problem(pass.cluster)}) {
+    if (problem) {
+      pass.problems.found(*problem);
+    }
   }
-  auto other = api::other_data_problem(pass.cluster);
-  if (other && other->reason == api::kOtherDataInStore && !is_stopped) {
-    pass.problems.found_first(std::move(*other));
-  } else if (other) {
-    pass.problems.found(std::move(*other));
+}
+
+/// The problems of the checks. An outage that outlasts the reboot of a node needs a person,
+/// whatever keeps the servers away.
+std::vector<api::Problem> problems_now(Pass& pass) {
+  constexpr std::chrono::minutes kOutagePatience{5};
+  std::vector<api::Problem> problems = pass.problems.current();
+  if (!pass.facts.leaderless || pass.facts.recovery.active) {
+    return problems;
   }
+  const WallTime now = pass.services.clock.wall_now();
+  const auto listed = api::ranked_problems(pass.cluster.status);
+  for (api::Problem& problem : problems) {
+    if (api::ranking_of(problem.reason).problem_class == api::ProblemClass::Outage) {
+      const auto before = std::ranges::find(listed, problem.reason, &api::RankedProblem::reason);
+      const auto left = (before == listed.end() ? now : before->since) + kOutagePatience - now;
+      problem.needs_person = problem.needs_person || left.count() <= 0;
+      if (!problem.needs_person) {
+        pass.requeue_after(left);
+      }
+    }
+  }
+  return problems;
+}
+
+void note_notices(Pass& pass) {
+  if (const std::string& error = pass.workload.login.error; !error.empty()) {
+    pass.facts.notices.push_back(
+        {"LoginNotCreated", "The logins of the operator and its Jobs were not created: " + error});
+  }
+}
+
+/// CRDs of an earlier release have no field for the diagnosis, and the conditions have to say so.
+async::Task<Result<api::Cluster>> write_summary(Pass& pass, kube::Object fields) {
+  const std::string manager(status::kStatusManager);
+  auto written = co_await pass.services.status.write(pass.cluster, manager, std::move(fields));
+  if (written || written.error().reason != "CRDOutdated") {
+    co_return written;
+  }
+  pass.failed(written.error(), "Status could not be written");
+  pass.facts.problems = problems_now(pass);
+  fields =
+      status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
+  for (const auto* member : {"problems", "reason", "message"}) {
+    fields.erase(member);
+  }
+  co_return co_await pass.services.status.write(pass.cluster, manager, std::move(fields));
 }
 
 void remember_error(Pass& pass) {
@@ -164,95 +189,15 @@ void remember_error(Pass& pass) {
     }
     return;
   }
-  const auto& first = pass.problems.current().front();
+  const auto& first = *std::ranges::min_element(pass.problems.current(), {}, [](const auto& one) {
+    return api::ranking_of(one.reason).place;
+  });
   const auto& before = pass.workload.last_error;
   if (before && before->reason == first.reason && before->message == first.message) {
     return;
   }
   pass.workload.last_error = status::LastError{
       first.reason, first.message, format_rfc3339(pass.services.clock.wall_now())};
-}
-
-/// Events for what changed between the status that was there and the one that is written now.
-void tell_transitions(Pass& pass, const kube::Object& before, const kube::Object& after) {
-  const auto phase_before = kube::text_at(before, {"phase"});
-  const auto phase_now = kube::text_at(after, {"phase"});
-  // Upgrades and backups tell themselves how they begin and end.
-  const auto told = [](std::string_view phase) {
-    return phase == "Upgrading" || phase == "Replacing" || phase == "BackingUp";
-  };
-  const bool stopped = !pass.facts.upgrade.degraded_reason.empty();
-  const bool begins = phase_before.empty() && phase_now == "Initializing";  // as everybody expects
-  if (!phase_now.empty() && phase_before != phase_now && !told(phase_before) && !told(phase_now) &&
-      !stopped && !begins) {
-    const bool bad = phase_now == "Failed" || phase_now == "Recovering";
-    pass.event(bad,
-               Reason::from_text(phase_now),
-               "Reconcile",
-               phase_before.empty()
-                   ? fmt::format("The cluster is {}.", phase_now)
-                   : fmt::format("The cluster went from {} to {}.", phase_before, phase_now));
-  }
-  const auto find = [](const kube::Object& status, std::string_view type) {
-    const auto found = api::read_condition(status, type);
-    return !found ? api::Condition{} : *found;
-  };
-  const auto degraded_before = find(before, api::condition::kDegraded);
-  const auto degraded = find(after, api::condition::kDegraded);
-  if (stopped && degraded.reason == pass.facts.upgrade.degraded_reason) {
-    // told with its end
-  } else if (degraded.status == api::ConditionStatus::True &&
-             (degraded_before.status != degraded.status ||
-              degraded_before.reason != degraded.reason ||
-              (pass.facts.refused && degraded_before.message != degraded.message))) {
-    pass.event(true, degraded.reason, "Reconcile", degraded.message);
-  } else if (degraded_before.status == api::ConditionStatus::True &&
-             degraded.status != api::ConditionStatus::True && !pass.facts.paused) {
-    pass.event(false, "Recovered", "Reconcile", fmt::format("{} is over.", degraded_before.reason));
-  }
-  const auto images = find(after, api::condition::kImagesVerified);
-  if (images.status == api::ConditionStatus::False && images.reason != degraded.reason &&
-      images.message != find(before, api::condition::kImagesVerified).message) {
-    pass.event(true, images.reason, "VerifyImages", images.message);
-  }
-  // Every new cluster lacks a kit, so that is no news.
-  const auto kit = find(after, api::condition::kRecoveryKitReady);
-  if (kit.status == api::ConditionStatus::False && kit.reason != "RecoveryKitMissing" &&
-      kit.reason != find(before, api::condition::kRecoveryKitReady).reason) {
-    pass.event(true, kit.reason, "Backup", kit.message);
-  }
-  const auto is_true = [&find, &after](std::string_view type) {
-    return find(after, type).status == api::ConditionStatus::True;
-  };
-  // The last server is back a moment after nothing is left to restart.
-  pass.memory.report.restarted =
-      pass.memory.report.restarted || is_true(api::condition::kRestarting);
-  if (pass.memory.report.restarted && is_true(api::condition::kReady)) {
-    pass.memory.report.restarted = false;
-    pass.event(
-        false,
-        "ServersRestarted",
-        "Restart",
-        pass.facts.replicas == 1
-            ? std::string("The server runs with the changed settings.")
-            : fmt::format("All {} servers run with the changed settings.", pass.facts.replicas));
-  }
-  const auto upgrading = find(after, api::condition::kUpgrading);
-  if (upgrading.reason == "UpgradePending" &&
-      find(before, api::condition::kUpgrading).message != upgrading.message) {
-    pass.event(true, upgrading.reason, "Upgrade", upgrading.message);
-  }
-}
-
-/// What is done otherwise than spec says, once for each generation.
-void tell_notices(Pass& pass, const kube::Object& before) {
-  if (!pass.facts.observed ||
-      kube::number_at(before, {"observedGeneration"}) == pass.cluster.generation) {
-    return;
-  }
-  for (const auto& notice : api::notices(pass.cluster)) {
-    pass.event(true, notice.reason, "Reconcile", notice.message);
-  }
 }
 
 /// The other servers of a new cluster come in within a moment of each other: one write tells of
@@ -401,6 +346,7 @@ async::Task<Next> step_status(Pass& pass) {
   note_votes(pass);
   note_backup_problem(pass, seen.now);
   note_store_problems(pass);
+  note_notices(pass);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;
@@ -415,7 +361,7 @@ async::Task<Next> step_status(Pass& pass) {
   pass.facts.rolls_out = rolls_out(pass, seen);
   pass.facts.shrinks =
       seen.stateful_set && seen.stateful_set->replicas > api::serving_colour(pass.cluster).replicas;
-  pass.facts.problems = pass.problems.current();
+  pass.facts.problems = problems_now(pass);
   if (const auto& in_place = pass.derived().summary_in_place;
       in_place && in_place->first == pass.workload && in_place->second == pass.facts &&
       pass.may_write()) {
@@ -446,7 +392,7 @@ async::Task<Next> step_status(Pass& pass) {
     if (pass.error) {
       co_return Next::Continue;
     }
-    pass.facts.problems = pass.problems.current();
+    pass.facts.problems = problems_now(pass);
     fields =
         status::summarize(pass.cluster, pass.facts, format_rfc3339(pass.services.clock.wall_now()));
     after = fields;
@@ -454,8 +400,7 @@ async::Task<Next> step_status(Pass& pass) {
   if (in_doubt || more_are_coming(pass, before, after) || is_upgrade_at_work(pass, after)) {
     co_return Next::Continue;
   }
-  auto written = co_await pass.services.status.write(
-      pass.cluster, std::string(status::kStatusManager), std::move(fields));
+  auto written = co_await write_summary(pass, std::move(fields));
   if (!written) {
     const bool news = note_unwritten(pass, written.error());
     if (news) {
@@ -466,7 +411,7 @@ async::Task<Next> step_status(Pass& pass) {
   if (kept) {
     pass.memory.report.unwritten.clear();
   }
-  tell_transitions(pass, before, after);
+  tell_transitions(pass, before, written->status);
   tell_notices(pass, before);
   if (workload_stored && written->resource_version == pass.cluster.resource_version) {
     pass.derived().summary_in_place.emplace(pass.workload, pass.facts);

@@ -478,8 +478,10 @@ std::string UpgradeCommands::conditions(Arguments& arguments) {
   }
   std::string text = lines.front().substr(0, lines.front().find(" ready")) + "\n";
   while (arguments >> type) {
+    bool is_wanted = false;
     for (const auto& line : lines) {
-      text += line.starts_with(type + "=") ? line + "\n" : "";
+      is_wanted = line.starts_with(type + "=") || (is_wanted && line.starts_with("  -> "));
+      text += is_wanted ? line + "\n" : "";
     }
   }
   return text;
