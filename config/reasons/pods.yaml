@@ -26,7 +26,7 @@ reasons:
     means: A rolling restart has been waiting for minutes for what the message names. It resumes by itself.
     do: Remove that obstacle. Where OpenBao answers 429, change [the rate limit quota](../operations/health.md#rate-limit-quotas).
   SettingsFail:
-    under: [Degraded=True, Stalled=True]
+    under: [Stalled=True]
     means: >-
       A server crashes or cannot lead with changed settings, so no other gets them. If it recovers, the last server follows after two
       minutes per crash, or 30 minutes if memory ran out.

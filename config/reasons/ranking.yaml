@@ -61,7 +61,7 @@ classes:
     explains: [ServerSealed, RestartBlocked]
     keeps_server_away: true
   - reasons: [ServerCannotLead]
-    explains: [RestartBlocked, SettingsFail, crashes]
+    explains: [RestartBlocked, crashes]
     keeps_server_away: true
   # An upgrade, a move or a replacement of volumes has stopped.
   - reasons: [BreakGlassRequired]
@@ -81,9 +81,6 @@ classes:
               VersionsDiffer, SealsDiffer, UnsealKeysMissing, UnsealKeysRefused, AuditDevicesDiffer, MoveFromRemoved,
               MountUnreachable, TokenReviewNotAllowed]
   - reasons: [ReplacementFailed, DataDoesNotFit]
-  - reasons: [SettingsFail]
-    explains: [RestartBlocked]
-    ways: [EditSpec]
   - reasons: [StorageInvalidSize, StorageShrinkNotSupported, StorageResizeFailed, StorageResizeNotSupported,
               StorageClassChangeNotSupported, AuditVolumeMissing, AutopilotRefused]
     ways: [EditSpec]
@@ -136,6 +133,8 @@ classes:
   # These do not make the cluster Degraded.
   - reasons: [Paused]
     ways: [Resume]
+  - reasons: [SettingsFail]
+    ways: [EditSpec]
   - reasons: [AwaitingPromotion, AwaitingRelease]
     ways: [Promote, Rollback]
   - reasons: [AwaitingApproval]

@@ -595,7 +595,7 @@
 /* ServiceMonitorMissing */ {.under = " Degraded=True Event "},
 /* ServiceMonitorRefused */ {.under = " Degraded=True "},
 /* SettingWithoutEffect */ {.under = " Event "},
-/* SettingsFail */ {.under = " Degraded=True Stalled=True "},
+/* SettingsFail */ {.under = " Stalled=True "},
 /* Shrink */ {.under = " log "},
 /* ShrinkBlocked */ {.under = " Degraded=True Event ", .blocks_ready = true},
 /* SignatureValidationFailed */ {.under = " Degraded=True "},

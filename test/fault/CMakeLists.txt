@@ -1,7 +1,7 @@
 # The fault tier: every story spoiled at the points of a sample; one ctest entry a story, so that they run side by side.
 add_executable(fault_test fault_test.cpp successor_test.cpp branches.cpp spoil.cpp reference.cpp end_state.cpp spoiler.cpp)
-target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
-target_sources(fault_test PRIVATE operations.cpp crossing.cpp outage.cpp)
+target_sources(fault_test PRIVATE people_test.cpp people_run.cpp person.cpp advice.cpp remedies.cpp oracle.cpp desk.cpp client.cpp phases.cpp troubles.cpp)
+target_sources(fault_test PRIVATE operations.cpp crossing.cpp outage.cpp incidents_test.cpp)
 target_sources(fault_test PRIVATE life/life_test.cpp life/life.cpp life/plan.cpp life/shrink.cpp life/victims.cpp)
 target_link_libraries(fault_test PRIVATE scenario gtest gmock gtest_main)
 
@@ -64,4 +64,9 @@ if(NOT BAOKEEPER_SANITIZE)
     add_test(NAME successor_${shard} COMMAND fault_test --gtest_brief=1 --gtest_filter=Stories/Successor.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
     set_tests_properties(successor_${shard} PROPERTIES LABELS "scenario;sampled" TIMEOUT 1800 ENVIRONMENT "GTEST_TOTAL_SHARDS=4;GTEST_SHARD_INDEX=${shard}")
   endforeach()
+endif()
+
+if(NOT BAOKEEPER_SANITIZE)
+  add_test(NAME incidents COMMAND fault_test --gtest_brief=1 --gtest_filter=Faults/Incidents.* WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  set_tests_properties(incidents PROPERTIES LABELS fault TIMEOUT 1800 COST 100)
 endif()

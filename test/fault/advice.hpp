@@ -1,8 +1,10 @@
-// A person who does what status says, and nothing else. The reason of a problem chooses the
-// action, and its message the details. Lifetime: the desk outlives it. Reactor thread only.
+// A person who takes the ways out of the first entry of status.problems, and reads no message.
+// Lifetime: the desk outlives it. Reactor thread only.
 #pragma once
 
 #include "fault/desk.hpp"
+
+#include "baokeeper/api/diagnosis/diagnosis.hpp"
 
 #include <functional>
 #include <map>
@@ -34,21 +36,27 @@ class Advice {
   bool follow_until(const std::function<bool()>& done);
 
  private:
+  /// Restored servers without a leader are replaced only after three minutes.
+  static constexpr const char* kTimeToTakeEffect = "run 4m";
+
   bool follow();
-  bool give_new_volume();
-  bool follow_problem(const std::string& reason, const std::string& message);
-  bool follow_reason(const std::string& reason, const std::string& message);
-  bool correct_spec();
-  bool follow_stopped_upgrade(const std::string& reason);
+  bool follow_ways(const api::RankedProblem& problem);
+  /// False where the person cannot take the way, or does not want to.
+  bool take(const api::RankedProblem& problem, const api::WayOut& way);
+  bool wants(const api::RankedProblem& problem, const api::WayOut& way) const;
+  bool repair(const api::RankedProblem& problem, const api::WayOut& way);
+  bool correct_spec(const Reason& reason);
+  void remove(const api::WayOut& way);
+  void roll_back();
   void request(const char* what);
-  void annotate(std::string_view name, std::string_view json);
-  void for_sealed_servers(const std::string& command);
+  void annotate(std::string_view name, const std::string& value);
 
   Desk& desk_;
   kube::Object latest_;
   std::span<const std::string> later_;
   kube::Object earlier_;
-  std::map<std::string, int> followed_;  // by reason
+  std::map<std::string, int> followed_;     // by reason and way
+  std::map<std::string, int> corrections_;  // by reason
 };
 
 /// Whether the cluster is as its spec says, with no operation under way.

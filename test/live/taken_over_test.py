@@ -52,7 +52,7 @@ class TakenOver(LiveStory):
     def wait_upgraded(self, cluster, version):
         upgraded = lambda: cluster.status().get("currentVersion") == version
         until(f"{cluster} to be upgraded", upgraded, 400, last=cluster.describe)
-        cluster.wait_condition("Upgrading", "Idle", "False", 120)
+        cluster.wait_without("Upgrading", 120)
         commands = {pod["spec"]["containers"][0]["command"][0] for pod in cluster.pods()}
         self.assertEqual(commands, {"/utils/baokeeper"})
 

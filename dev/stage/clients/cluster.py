@@ -139,6 +139,10 @@ class Cluster(Servers):
         words = f"{self} to have {kind} {status or ''} {reason}"
         return until(words, so, seconds, last=self.describe)
 
+    def wait_without(self, kind: str, seconds: int = 60) -> None:
+        """The condition of an operation is absent while it has nothing to say."""
+        until(f"{self} to have no {kind}", lambda: not self.condition(kind), seconds, last=self.describe)
+
     def wait_gone(self, seconds=120):
         until(f"{self} to be gone", lambda: not self.object(), seconds, last=self.describe)
 

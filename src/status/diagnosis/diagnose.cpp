@@ -203,15 +203,12 @@ Diagnosis diagnose(std::vector<Finding> findings,
   for (const Finding& finding : std::span(ranked).first(std::min(ranked.size(), kMostProblems))) {
     made.problems.push_back(entry_of(finding, before, now));
   }
-  const auto told = [&made](const Finding& finding) {
-    return made.degraded.reason.empty() ? finding.problem : made.degraded;
-  };
   if (const auto stall = std::ranges::find_if(findings, &Finding::stalls);
       stall != findings.end()) {
-    made.stalled = told(*stall);
+    made.stalled = stall->is_fault() ? made.degraded : stall->problem;
   }
   if (!ranked.empty() && ranked.front().kind != Kind::Remark) {
-    made.headline = told(ranked.front());
+    made.headline = ranked.front().is_fault() ? made.degraded : ranked.front().problem;
   }
   return made;
 }

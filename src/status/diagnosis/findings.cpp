@@ -28,8 +28,11 @@ void add_faults(const Facts& facts,
     found.push_back(
         {problem, Finding::Kind::Fault, facts.refused || (problem.needs_person && blocks)});
   }
-  if (facts.settings_fail) {
-    found.push_back({{"SettingsFail", facts.restarting, true}, Finding::Kind::Fault, true});
+  if (available != nullptr && available->reason == "ProfileNotSet" && facts.problems.empty()) {
+    found.push_back({{available->reason, available->message, true}, Finding::Kind::Fault, true});
+  }
+  if (facts.settings_fail) {  // the problem of its server tells the cause, and comes first
+    found.push_back({{"SettingsFail", facts.restarting, true}, Finding::Kind::Notice, true});
   }
 }
 

@@ -22,7 +22,7 @@ class Backup(BackupStory):
         self.record(backup_api_requests=len(sent))
         print("\n".join(audit.table(sent)), flush=True)
         self.check_snapshot(found)
-        self.assertEqual(self.vault.condition("BackingUp")["reason"], "Idle")
+        self.vault.wait_without("BackingUp")
         backing_up.ask(self.vault, "second")
         backing_up.wait_good(self.vault, 2)
         self.assertEqual(len(self.store.keys()), 4)

@@ -28,7 +28,7 @@ class UpgradePending(Story):
             vault.status().get("currentVersion") == NEWER_VERSION and vault.is_running()
         )
         until("the upgrade that waited", done, UPGRADE_SECONDS, last=vault.describe)
-        vault.wait_condition("Upgrading", "Idle", "False")
+        vault.wait_without("Upgrading")
 
     def test_downgrade(self):
         vault = self.cluster().create(1).wait_running()
@@ -43,7 +43,7 @@ class UpgradePending(Story):
         self.assertEqual(vault.identities(), before)
         self.assertEqual(vault.stateful_set()["spec"]["template"], template)
         vault.change(version=VERSION)
-        vault.wait_condition("Upgrading", "Idle", "False")
+        vault.wait_without("Upgrading")
         vault.wait_running()
         self.assertEqual(vault.identities(), before)
 

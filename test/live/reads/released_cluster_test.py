@@ -52,7 +52,7 @@ class ReleasedCluster(LiveStory):
 
             self.vault.change(runtime={"restartAt": "2027-01-15T08:00:00Z"})
             until("the Service to leave the read replica out", lambda: FORWARDS in self.public_selector(), 300)
-            self.vault.wait_condition("Restarting", "Idle", "False", 300)
+            self.vault.wait_without("Restarting", 300)
             self.vault.wait_running()
         self.expect_label_to_follow_an_election()
         self.assertNotIn("service_registration", self.vault.config())

@@ -52,7 +52,7 @@ TEST(Summary, ServersOfAnEarlierReleaseSayWhatTheirRestartBrings) {
   auto restarting = condition(summarize(cluster(), facts, kNow), "Restarting");
   EXPECT_EQ(restarting.status, api::ConditionStatus::False);
   EXPECT_EQ(restarting.reason, "NewerTemplateWaits");
-  EXPECT_NE(restarting.message.find(": c-0, c-read-1. "), std::string::npos);
+  EXPECT_NE(restarting.message.find(" c-0 and c-read-1 "), std::string::npos);
   EXPECT_EQ(restarting.message.find("restore"), std::string::npos);
   facts.reads_briefly = true;
   restarting = condition(summarize(cluster(), facts, kNow), "Restarting");
@@ -68,16 +68,32 @@ TEST(Summary, EqualFactsGiveEqualStatus) {
   EXPECT_TRUE(already_so(first, again, kStatusManager));
 }
 
-TEST(Summary, ARefusedSpecIsNewsAndAnUpgradeThatStoppedBeforeItIsNot) {
+TEST(Summary, ARefusedSpecComesBeforeAnUpgradeThatHasStopped) {
   Facts facts = running();
   facts.upgrade = {
       Upgrade::State::Failed, "DowngradeBlocked", "2.6.1 is earlier.", "DowngradeBlocked", "", ""};
   facts.problems = {{"ImageVersionMismatch", "spec.image has another tag.", true}};
-  EXPECT_EQ(condition(summarize(cluster(), facts, kNow), "Degraded").reason, "DowngradeBlocked");
   facts.refused = true;
   const auto told = condition(summarize(cluster(), facts, kNow), "Degraded");
   EXPECT_EQ(told.reason, "ImageVersionMismatch");
-  EXPECT_EQ(told.message, "spec.image has another tag. Also DowngradeBlocked: 2.6.1 is earlier.");
+  EXPECT_EQ(told.message, "spec.image has another tag. Also: DowngradeBlocked.");
+}
+
+TEST(Summary, AHealthyProductionClusterHasFewConditions) {
+  api::Cluster production = cluster(R"({"conditions": [{"type": "Paused", "status": "False"},
+      {"type": "EtcdEncryptionWarning", "status": "False"}, {"type": "Restoring", "status": "False"}]})");
+  production.spec["profile"] = "Hardened";
+  production.spec["unseal"] = {{"type", "awskms"}};
+  production.spec["backup"] = {{"schedule", "0 3 * * *"}};
+  Facts facts = running();
+  facts.tls_valid_until = "2028-01-01T00:00:00Z";
+  facts.recovery_kit = {RecoveryKit::State::Ready, "RecoveryKitCurrent", "It is current."};
+  facts.images.wanted = true;
+  const auto status = summarize(production, facts, kNow);
+  EXPECT_EQ(kube::array_at(status, {"conditions"}).size(), 12U);
+  EXPECT_EQ(condition(status, "Degraded").reason, "AsSpecified");
+  EXPECT_EQ(kube::text_at(status, {"reason"}), "AsSpecified");
+  EXPECT_FALSE(status.contains("problems"));
 }
 
 TEST(Summary, AServerThatStaysAwayIsRecoveringNotInitializing) {
@@ -123,7 +139,7 @@ TEST(Summary, EveryProblemIsShown) {
                     {Reason::from_text("B"), "b", false}};
   const auto degraded = condition(summarize(cluster(), facts, kNow), "Degraded");
   EXPECT_EQ(degraded.reason, "UnsealKeyMissing");
-  EXPECT_EQ(degraded.message, "Put it back. Also B: b.");
+  EXPECT_EQ(degraded.message, "Put it back. Also: B.");
 }
 
 TEST(Summary, MixedVersionsKeepTheVersionBefore) {
@@ -157,8 +173,7 @@ TEST(Summary, AStoppedUpgradeComesBeforeOtherTrouble) {
   EXPECT_EQ(condition(status, "Upgrading").status, api::ConditionStatus::False);
   EXPECT_EQ(condition(status, "Upgrading").reason, "PodNotReady");
   EXPECT_EQ(condition(status, "Degraded").reason, "PodNotReady");
-  EXPECT_EQ(condition(status, "Degraded").message,
-            "c-2 does not start. Also CrashLoopBackOff: c-2 ends.");
+  EXPECT_EQ(condition(status, "Degraded").message, "c-2 does not start. Also: CrashLoopBackOff.");
 }
 
 TEST(Summary, ALockInTheWayIsAConditionForAsLongAsItIs) {
@@ -170,8 +185,8 @@ TEST(Summary, ALockInTheWayIsAConditionForAsLongAsItIs) {
   EXPECT_EQ(condition(status, "Upgrading").reason, "UpgradePending");
   EXPECT_EQ(kube::text_at(status, {"phase"}), "Running");
   const auto after = summarize(cluster(kube::canonical_text(status)), running(), kNow);
-  EXPECT_EQ(condition(after, "OperationLockBlocked").reason, "NotBlocked");
-  EXPECT_EQ(condition(after, "Upgrading").reason, "Idle");
+  EXPECT_EQ(condition(after, "OperationLockBlocked").type, "");
+  EXPECT_EQ(condition(after, "Upgrading").type, "");
 }
 
 TEST(Summary, PausedClaimsNothingThatNobodyLooksAt) {
@@ -359,7 +374,7 @@ TEST(Summary, ADeletionSaysWhatItWaitsFor) {
   EXPECT_EQ(condition(status, "Available").reason, "Deleting");
   EXPECT_NE(condition(status, "Available").message.find("c-0"), std::string::npos);
   EXPECT_EQ(kube::text_at(status, {"phase"}), "Running");
-  EXPECT_EQ(condition(status, "Degraded").reason, "Reconciling");
+  EXPECT_EQ(condition(status, "Degraded").reason, "AsSpecified");
   facts.problems = {{"Forbidden", "Secret c-tls-ca could not be retained: no", false}};
   EXPECT_EQ(condition(summarize_deletion(cluster(before), facts, kNow), "Degraded").reason,
             "Forbidden");
