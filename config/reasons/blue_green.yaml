@@ -48,6 +48,8 @@ reasons:
     means: >-
       The hook's Job was deleted before its result was seen, or the operator stopped while creating it. It may have run, so it is not
       repeated.
+    do: >-
+      Retry, which runs it again, or roll back.
   ValidationHookSucceeded:
     under: [Event]
     means: The hook passed.
@@ -66,10 +68,16 @@ reasons:
     means: >-
       The Jobs' role is missing or bound to others, or OpenBao [lacks the current signing
       key](../operations/login.md#when-the-api-servers-signing-keys-change).
+    do: >-
+      Run `kubectl baokeeper create-login`, or bind the role of `spec.upgrade.jwtAuthRole` to the Job's ServiceAccount. Then retry. A
+      rollback needs the same login.
   ExecutorRightsMissing:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/votes-not-moved.md
     means: The Jobs' role lacks [a right](../operations/blue-green.md#what-executor-jobs-may-do).
+    do: >-
+      Run `kubectl baokeeper create-login`, or add the right to the role of `spec.upgrade.jwtAuthRole`. Then retry. A rollback needs the
+      same right.
   VotersNotSettled:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/votes-not-moved.md

@@ -60,11 +60,15 @@ reasons:
   ClientsNotAdmitted:
     under: [Degraded=True, Event]
     means: A load balancer, a node port or an extra listener exists, and the network policy lets no client reach it.
-    do: Add the lines from the message. See [the network](../operations/network.md).
+    do: >-
+      Add the lines from the message. A load balancer can use `spec.service.loadBalancerSourceRanges` with `externalTrafficPolicy: Local`
+      instead. With policies of your own, set `spec.network.policy: Disabled`. See [the network](../operations/network.md).
   MountUnreachable:
     under: [Degraded=True, Event]
     means: The network policy keeps the servers from the identity provider or database of a mount. A move does not begin.
-    do: Add the rule from the message to `spec.network.egressRules`, or set `spec.network.policy`.
+    do: >-
+      Add the rule from the message to `spec.network.egressRules`, as narrow as you can; the message then names the next mount. With
+      egress policies of your own, set `spec.network.policy: IngressOnly`.
   MountsNotChecked:
     under: [Event]
     means: The operator may not read a mount's configuration, so it cannot tell whether the servers reach what it names.

@@ -10,7 +10,9 @@ reasons:
   MajorityOnOneNode:
     under: [Warnings=True, Event]
     means: The cluster would lose its quorum with one node.
-    do: &spread Run the command in the message, which [moves a server](../operations/warnings.md#nodes-and-zones).
+    do: &spread >-
+      Run the command in the message, which [moves a server](../operations/warnings.md#nodes-and-zones). If its volume can follow, it is
+      enough to delete the pod. To accept the risk, add `Placement` to `spec.warnings.ignore`.
   MajorityInOneZone:
     under: [Warnings=True, Event]
     means: The cluster would lose its quorum with one zone, although there are several.

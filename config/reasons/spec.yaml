@@ -63,7 +63,9 @@ reasons:
   PluginsDiffer:
     under: [Upgrading=False, Degraded=True, Stalled=True, Event]
     means: An edit, upgrade or move would leave a mount without its plugin, or servers unable to lead. Nothing was changed.
-    do: See [plugins](../operations/plugins.md#what-is-checked).
+    do: >-
+      Keep the entry of a plugin until you have run `bao auth tune` or `bao secrets tune` with `-plugin-version`, and `bao plugin reload
+      -scope=global`. See [plugins](../operations/plugins.md#what-is-checked).
   PluginsUnchecked:
     under: [Event]
     means: "An edit of the plugins proceeds unchecked: there is no login, or no leader for 15 s."

@@ -75,7 +75,9 @@ reasons:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/upgrade-refused.md
     means: A mount would answer 404 for good after the upgrade; see `checks`.
-    do: "[Move it to the external plugin](../operations/plugins.md#a-new-version-of-a-plugin), or disable it."
+    do: >-
+      [Move it to the external plugin](../operations/plugins.md#a-new-version-of-a-plugin), with `spec.configuration.plugin.autoRegister:
+      true`, and tune the mount to its version. Or disable it.
   ConfigKeyRemoved:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/upgrade-refused.md
@@ -85,7 +87,10 @@ reasons:
     under: [Upgrading=False, Degraded=True, Ready=False, Stalled=True]
     recovery: docs/recovery/upgrade-refused.md
     means: &PreflightFailed A check could not run, or a request to the servers kept failing.
-    do: &PreflightFailed-do Add the policy line from the message, or open the sealed or locked namespace that it names.
+    do: &PreflightFailed-do >-
+      Add the policy line from the message, or run `bao namespace unseal` or `bao namespace unlock` for the namespace that it names. Skip
+      `MountsSupported` only if `bao auth list` and `bao secrets list` show none of the named types in any namespace, and `PluginsMatch`
+      only if `bao plugin list` shows no plugin of `spec.plugins` in that version.
   LeaderNotPlaced:
     under: [Upgrading=False, Degraded=True]
     means: *PreflightFailed
@@ -94,7 +99,8 @@ reasons:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/upgrade-refused.md
     means: The snapshot lacks a Secret or failed three times. The message has the backup's reason.
-    do: "Fix that, or set `preUpgradeSnapshot: false`."
+    do: >-
+      Fix that and retry, or set `spec.upgrade.preUpgradeSnapshot: false`. No server was changed.
   ImagePullFailed:
     under: [Upgrading=False, Degraded=True]
     means: The target image cannot be pulled or does not start. No server was changed.
@@ -139,7 +145,8 @@ reasons:
   RevertRefused:
     under: [Upgrading=False, Degraded=True]
     means: "`spec.version` was set back, but a server of the new version has led. The cluster stays between both."
-    do: Set the target again, which alone resumes it, or restore.
+    do: >-
+      Set the target again, which alone resumes it, or restore a snapshot from before the upgrade.
   VersionMismatch:
     under: [Upgrading=False, Degraded=True, status.backup.restoreTest]
     means: >-

@@ -58,8 +58,6 @@ Task<Race> race(Clock& clock, TimePoint deadline, Task<void> operation) {
   co_return Race{deadline_first, broken_off};
 }
 
-Error deadline_passed() {
-  return make_error(ErrorKind::Timeout, "the deadline passed before an answer came");
-}
+Error deadline_passed() { return make_error(ErrorKind::Timeout, "no answer came in time"); }
 
 }  // namespace baokeeper::async::detail

@@ -81,7 +81,11 @@ std::string error_text(const Answer& answer) {
   }
   std::string joined;
   for (const auto& error : texts(*body, "errors")) {
-    joined += (joined.empty() ? "" : "; ") + error;
+    // Go's list of errors, which nearly always has one.
+    constexpr std::string_view kPreface = "1 error occurred:\n\t* ";
+    joined +=
+        (joined.empty() ? "" : "; ") +
+        trimmed(std::string_view(error).substr(error.starts_with(kPreface) ? kPreface.size() : 0));
   }
   for (auto& c : joined) {
     c = c == '\n' || c == '\t' ? ' ' : c;

@@ -110,13 +110,13 @@ Effect create_with_root_token(Pass& pass, bao::Endpoint leader) {
 }
 
 Outcome refused_login(const api::Cluster& cluster) {
-  return told("ManagementLoginRefused",
-              "Cluster {0} lacks the login of spec.management or refuses it, so nothing is written "
-              "or taken away. Run kubectl baokeeper create-login {1} -n {2} with an "
-              "administrator's token in BAO_TOKEN.",
-              cluster.key.text(),
-              cluster.key.name,
-              cluster.key.namespace_);
+  return told(
+      "ManagementLoginRefused",
+      "Cluster {0} refuses the login of spec.management, so nothing is changed. Run kubectl "
+      "baokeeper create-login {1} -n {2} with an administrator's token in BAO_TOKEN.",
+      cluster.key.text(),
+      cluster.key.name,
+      cluster.key.namespace_);
 }
 
 }  // namespace

@@ -88,7 +88,8 @@ async::Task<Result<std::unique_ptr<Connection>>> dial_within(boost::asio::io_con
   auto dialled = co_await async::with_deadline(clock, deadline, std::move(task));
   if (dialled.is(ErrorKind::Timeout)) {
     co_return make_error(ErrorKind::Unreachable,
-                         exchange.origin.text() + ": no connection in time");
+                         exchange.origin.text() +
+                             ": no connection in time; the host may be down, or its port blocked");
   }
   co_return dialled;
 }

@@ -43,7 +43,8 @@ std::string_view why(Problem problem) {
     case Problem::StoreFailing:
       return "the store reports an internal error";
     case Problem::Unreachable:
-      return "there is no connection; check endpoint, network policies and httpsProxy";
+      return "the endpoint is wrong or down, or a network policy, firewall or proxy blocks its "
+             "port";
     case Problem::CertificateRefused:
       return "the TLS connection failed; check the store's certificate and caCert";
     case Problem::TimedOut:
@@ -51,9 +52,8 @@ std::string_view why(Problem problem) {
     case Problem::OutcomeUnknown:
       return "the answer was lost, so it may have happened or not";
     case Problem::EndpointRefused:
-      return "the endpoint leads to an address where no object store may be: this machine, its own "
-             "link or a "
-             "metadata service";
+      return "the endpoint leads to a loopback, link-local or metadata address, where no object "
+             "store may be";
     case Problem::RequestInvalid:
       return "the store rejects the request";
     case Problem::AnswerMalformed:
@@ -93,6 +93,10 @@ Error describe(Problem problem,
                int status,
                std::string_view code,
                std::string_view detail) {
+  if (problem == Problem::Unreachable) {  // it is the same for every object and request
+    return worded(
+        problem, "cannot reach the object store at " + place.host + ": ", status, code, detail);
+  }
   std::string text = std::string("cannot ") + purpose + " ";
   text += key.empty() ? "" : key + " in ";
   text += "bucket " + place.bucket + " at " + place.host + ": ";

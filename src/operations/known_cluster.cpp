@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
@@ -27,7 +28,8 @@ std::shared_ptr<const api::Cluster> cluster_in(const Services& services, const C
 }
 
 std::string spec_problem(const api::Cluster& cluster) {
-  return api::summary(api::validate(cluster));
+  constexpr std::size_t kLongest = 200;
+  return abridged(api::summary(api::validate(cluster)), kLongest);
 }
 
 async::Task<Result<Done>> read_workload(kube::Api& api,

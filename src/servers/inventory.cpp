@@ -18,14 +18,13 @@ void take_mounts(const std::vector<bao::Mount>& mounts,
 /// Why `path` could not be read, and the right that is missing where that is why.
 Error unread(const Error& error, std::string_view path, std::string_view capability) {
   Error explained = error;
-  explained.message = error.kind == ErrorKind::Forbidden
-                          ? fmt::format(
-                                "{}. The policy of the operator's token lacks: path \"{}\" {{ "
-                                "capabilities = [\"{}\"] }}",
-                                error.message,
-                                path,
-                                capability)
-                          : fmt::format("{} could not be read: {}", path, error.message);
+  explained.message =
+      error.kind == ErrorKind::Forbidden
+          ? fmt::format(
+                "the operator's policy lacks path \"{}\" {{ capabilities = [\"{}\"] }}. Add that",
+                path,
+                capability)
+          : fmt::format("{} could not be read: {}", path, error.message);
   return explained;
 }
 
@@ -33,9 +32,7 @@ Error mounts_unread(const Error& error, const std::string& ns, std::string_view 
   // The root namespace has answered by now, so it is not the server that is sealed.
   if (error.kind == ErrorKind::Sealed && !ns.empty()) {
     return make_error(ErrorKind::Sealed,
-                      fmt::format("namespace {} is sealed or locked. Open it with bao namespace "
-                                  "unseal or bao namespace unlock",
-                                  ns));
+                      fmt::format("namespace {} is sealed or locked. Unseal or unlock it", ns));
   }
   return unread(error, fmt::format("{}{}{}", ns, ns.empty() ? "" : "/", path), "read");
 }

@@ -142,10 +142,9 @@ std::string why_it_cannot_lead(const PodView& pod, const ServerView& server) {
   }
   if (server.answered && server.lacks_setup) {
     return fmt::format(
-        "{0} cannot lead, because it has not completed its setup after unsealing. Its log "
-        "(kubectl -n {1} logs {0} -c openbao) says why, after \"post-unseal setup failed\".",
-        pod.name,
-        pod.ns);
+        "{} cannot lead, because its setup after unsealing has not finished. Its log says why, "
+        "after \"post-unseal setup failed\".",
+        pod.name);
   }
   return {};
 }

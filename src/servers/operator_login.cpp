@@ -130,11 +130,9 @@ async::Task<Result<OperatorLogin>> jwt_login(kube::Api& api,
       }
     }
     if (is_refused(answer) && jwt->lacks_shared) {
-      co_return make_error(
-          ErrorKind::Invalid,
-          "spec.selfInit.oidc.audience is an audience of Kubernetes itself or of another login, "
-          "for which the operator sends no token; kubectl baokeeper create-login gives its role an "
-          "audience of its own, unless spec.controllerJWTMode is Shared");
+      co_return make_error(ErrorKind::Invalid,
+                           "spec.selfInit.oidc.audience is shared with Kubernetes or another "
+                           "login, so the operator sends no token for it");
     }
   }
   CO_RETURN_IF_ERROR(answer);

@@ -113,13 +113,7 @@ std::string way_to_keep(const PluginChange& change,
     return "Keep the entry in spec.plugins as it was, and declare the other program under another "
            "version.";
   }
-  return fmt::format(
-      "Keep its entry in spec.plugins, beside that of any new version, until nothing uses it: {}.",
-      plugin.type == "database"
-          ? "write the new plugin_version to each connection"
-          : fmt::format("run bao {} tune -plugin-version=NEW and bao plugin reload -scope=global, "
-                        "or disable the mount",
-                        plugin.type == "auth" ? "auth" : "secrets"));
+  return "Keep its entry until nothing uses it.";
 }
 
 /// The plugin leaves the catalog, or its program the servers.
@@ -166,13 +160,11 @@ PluginVerdict judge_registered(const PluginChange& change,
   }
   if (stored ? !stored->declarative : change.moves_in) {
     return {VerdictKind::Conflict,
-            fmt::format("{} declares {}, which {} registered by hand. Servers of {} would register "
-                        "it again, and then none of them could lead. Set "
-                        "spec.configuration.plugin.autoRegister to false, or declare another "
-                        "version of the plugin.",
+            fmt::format("{} declares {}, which {} registered by hand, so no server of {} could "
+                        "lead. Set spec.configuration.plugin.autoRegister to false.",
                         wanted->path(),
                         plugin_title(plugin),
-                        plugin.registration ? "was" : "is in the catalog already and seems to be",
+                        plugin.registration ? "was" : "seems to be",
                         change.version)};
   }
   if (lost && stored && !api::is_before(change.version, kChecksStoredFileSince)) {

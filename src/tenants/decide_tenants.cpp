@@ -94,10 +94,10 @@ std::vector<TenantVerdict> judge_tenants(const std::vector<kube::Object>& tenant
                                          TenantWork work,
                                          const std::string& operator_namespace) {
   if (work == TenantWork::None) {
-    const TenantVerdict off{TenantReason::NotSupported,
-                            "Nothing was done, because this installation does not prepare "
-                            "namespaces. Clusters need no tenant. For a quota, limits and Pod "
-                            "Security labels set tenants.enabled in the operator's chart."};
+    const TenantVerdict off{
+        TenantReason::NotSupported,
+        "This installation does not prepare namespaces, and clusters need no tenant. For a quota, "
+        "limits and Pod Security labels set tenants.enabled in the operator's chart."};
     std::vector<TenantVerdict> all(tenants.size(), off);
     return all;
   }

@@ -18,9 +18,11 @@ std::string why_clients_are_shut_out(const api::Cluster& cluster);
 bool admits_clients(const api::Cluster& cluster);
 
 /// "" unless the servers may not reach some of `destinations`. `api_server`: null where it is not
-/// known; an API server that is named by its address then counts as this Kubernetes' own.
+/// known; an API server that is named by its address then counts as this Kubernetes' own. Beyond
+/// `most_named`, destinations are only counted: the rule for one takes half of a message.
 std::string why_mounts_are_cut_off(const api::Cluster& cluster,
                                    std::span<const api::Destination> destinations,
-                                   const ApiServer* api_server);
+                                   const ApiServer* api_server,
+                                   std::size_t most_named = 1);
 
 }  // namespace baokeeper::resources

@@ -212,7 +212,7 @@ constexpr auto kWords = std::to_array<Words>({
   {State::Reserved, "OperationLockBlocked", "is reserved by another operation", "",
    "Another operation has the lock, such as a move while it changes something."},
   {State::TwoServers, "UpgradeNeedsQuorum",
-   "has two servers, and would lose its quorum whenever a rolling upgrade restarts one",
+   "has two servers, and would lose its quorum at each restart",
    "Set spec.replicas to 3, or spec.upgrade.strategy to BlueGreen.",
    "`spec.replicas` is 2 and upgrades are rolling. Add a server, or choose `BlueGreen`."},
   {State::Shrinking, "ServersLeaving",

@@ -79,18 +79,6 @@ std::optional<RehearsalStatus> rehearsal_status(const Cluster& cluster) {
   return MemberTable::read_optional<RehearsalStatus>(at(cluster.status, schema::kStatus.rehearsal));
 }
 
-std::string ways_out_of(const RehearsalStatus& failed) {
-  std::string ways = "To stay, set spec.version back to " + failed.from_version + ".";
-  if (retry_may_help(failed.reason)) {
-    ways += " To try again after a fix, set spec.upgrade.requests.retry to a new value.";
-  }
-  // The upgrade's own checks would refuse again whatever else has stopped it.
-  if (std::string_view(failed.reason).starts_with("Rehearsal")) {
-    ways += " To upgrade all the same, add Rehearsal to spec.upgrade.skipChecks.";
-  }
-  return ways;
-}
-
 bool rehearses_upgrades(const Cluster& cluster) {
   const auto& enabled = at(cluster.spec, schema::kSpec.upgrade.rehearsal.enabled);
   return at(cluster.spec, schema::kSpec.upgrade.rehearsal).is_object() &&

@@ -84,9 +84,7 @@ void check_plugin(const Cluster& cluster, const SealKind& kind, Problems& proble
                 kind.plugin_image.substr(kind.plugin_image.rfind('/') + 1));
   invalid(problems,
           "spec.plugins",
-          fmt::format("needs an entry for the seal, because OpenBao {} has {} only as a plugin: "
-                      "{}. A cluster that runs an older version gets the plugin first, and the "
-                      "new version after that",
+          fmt::format("needs an entry for the seal, because OpenBao {} has {} only as a plugin: {}",
                       cluster.version(),
                       name,
                       entry));
@@ -124,14 +122,14 @@ void notice_seal(const Cluster& cluster, Problems& notices) {
   const SealKind& kind = seal_kind(cluster);
   if (!written_credentials(cluster).empty()) {
     const std::string path = fmt::format("spec.unseal.{}", name_of(kind.block));
-    notices.push_back({path,
-                       "SecretInSpec",
-                       fmt::format("{0} has secrets, which everybody sees who may read the "
-                                   "OpenBaoCluster. The operator keeps them in Secret {1} for the "
-                                   "servers. Make a Secret of your own from that, name it in "
-                                   "spec.unseal.credentialsSecretRef, and remove them from {0}.",
-                                   path,
-                                   seal_credentials_name(cluster))});
+    notices.push_back(
+        {path,
+         "SecretInSpec",
+         fmt::format(
+             "{0} has secrets, which everybody sees who may read the OpenBaoCluster. Copy Secret "
+             "{1}, name the copy in spec.unseal.credentialsSecretRef, and remove them from {0}.",
+             path,
+             seal_credentials_name(cluster))});
   }
   const auto& block = seal_block(cluster);
   for (const SealSetting& setting : kind.settings) {

@@ -4,7 +4,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/base64.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -94,21 +93,15 @@ std::optional<Object> key_named(const Cluster& cluster,
 }
 
 std::string lost_cluster_advice() {
-  return "If its cluster was lost, start from that cluster's recovery kit instead: see " +
-         manual_page("docs/recovery/other-data.md") + ".";
+  return "If its cluster was lost, use that cluster's recovery kit.";
 }
 
 std::string missing_key_advice(std::string_view key_id, std::string_view readable) {
   return fmt::format(
-      "The snapshot was sealed with key {0}. To open it, name a Secret with that key in "
-      "spec.unseal.static.previousKeySecretRef, with previousKeyID: {0}; {1} says where earlier "
-      "keys are kept. {3} {2}",
+      "Name a Secret with key {} in spec.unseal.static.previousKeySecretRef, and that name in "
+      "previousKeyID.{}",
       key_id,
-      manual_page("docs/operations/seals.md#older-snapshots"),
-      readable.empty()
-          ? "No snapshot of that data is known to open without it. " + lost_cluster_advice()
-          : fmt::format("The newest snapshot that opens without it is {}.", readable),
-      kEarlierSealAdvice);
+      readable.empty() ? "" : fmt::format(" Or restore {}.", readable));
 }
 
 }  // namespace baokeeper::api

@@ -21,8 +21,8 @@ void check_acme_edge(const Cluster& cluster, Problems& problems) {
   if (flag_at(cluster.spec, schema::kSpec.ingress.enabled, false) && !passes) {
     invalid(problems,
             "spec.ingress",
-            "must hand TLS through with tls.mode ACME: set your controller's annotation for "
-            "ssl-passthrough in spec.ingress.annotations, or use spec.gateway with tlsPassthrough");
+            "must hand TLS through with tls.mode ACME: set the ssl-passthrough annotation, or use "
+            "spec.gateway with tlsPassthrough");
   }
   if (flag_at(cluster.spec, schema::kSpec.gateway.enabled, false) &&
       !flag_at(cluster.spec, schema::kSpec.gateway.tlsPassthrough, false)) {
@@ -85,11 +85,10 @@ void check_acme(const Cluster& cluster, Problems& problems) {
             "spec.configuration.acmeCARoot",
             "means the same as spec.tls.acme.caSecretRef; remove it");
   } else if (!wanted->ca_file.empty() && !wanted->ca_file.starts_with(kCredentials)) {
-    invalid(
-        problems,
-        "spec.configuration.acmeCARoot",
-        "must be a file below /etc/bao/seal-creds, where the Secret with the seal's credentials "
-        "is; or remove it and name a Secret with ca.crt in spec.tls.acme.caSecretRef");
+    invalid(problems,
+            "spec.configuration.acmeCARoot",
+            "must be a file below /etc/bao/seal-creds; or remove it and name a Secret with ca.crt "
+            "in spec.tls.acme.caSecretRef");
   }
   check_acme_edge(cluster, problems);
 }

@@ -153,7 +153,7 @@ void check_audit_settings(const Cluster& cluster,
     invalid(problems,
             path,
             "must be the same on every server, or only one of them can lead: remove ${HOSTNAME} "
-            "and ${POD_IP}. On spec.auditFileStorage each pod has a directory of its own");
+            "and ${POD_IP}");
   }
 }
 

@@ -115,9 +115,8 @@ void check_edge(const Cluster& cluster, Problems& problems) {
   if (const auto field = field_of_original(cluster); !field.empty()) {
     invalid(problems,
             std::string(field),
-            "must not be set in a copy of another cluster, which would act on the servers that it "
-            "names; remove the field, or annotation openbao.org/copy-of if the original is off for "
-            "good");
+            "must not be set in a copy of another cluster; remove the field, or annotation "
+            "openbao.org/copy-of if the original is off for good");
   }
   if (flag_at(cluster.spec, schema::kSpec.ingress.enabled)) {
     check_ingress(cluster, problems);

@@ -131,8 +131,8 @@ void check_identity(const Cluster& cluster, Problems& problems) {
   if (!is_dns_label(name)) {
     invalid(problems,
             "metadata.name",
-            "must begin with a letter and hold only lower-case letters, digits and hyphens, "
-            "because Services are named after it; create the cluster under another name");
+            "must begin with a letter and hold only lower-case letters, digits and hyphens; create "
+            "the cluster under another name");
   } else if (name.size() > kLongestName) {
     invalid(problems,
             "metadata.name",

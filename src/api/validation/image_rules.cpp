@@ -15,12 +15,10 @@ void check_policy(const Object& policy, const std::string& path, Problems& probl
   }
   const auto key = text_at(policy, schema::kImagePolicy.publicKey);
   if (key.empty()) {
-    not_supported(
-        problems,
-        path,
-        "signatures without a key of your own (issuer, subject and Sigstore's log) are not "
-        "checked in this release; sign your copy of the image with cosign sign --key, and "
-        "put the public key into publicKey");
+    not_supported(problems,
+                  path,
+                  "signatures without a key are not checked in this release; sign the image with "
+                  "cosign sign --key, and set publicKey");
     return;
   }
   if (key.find(kKeyBegins) == std::string_view::npos) {

@@ -107,7 +107,7 @@ void check_extra_listeners(const Cluster& cluster, Problems& problems) {
       invalid(problems,
               path + ".port",
               "must be from 1024 to 65534, outside of 8199 to 8204, and two away from every other "
-              "listener, because OpenBao also takes the next port; 8300, 8302 and so on will do");
+              "listener, such as 8300 or 8302");
     }
     if (listener.loopback && !listener.from.empty()) {
       invalid(problems, path + ".from", "has no use with loopback; remove one of them");

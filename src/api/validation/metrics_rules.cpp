@@ -45,13 +45,11 @@ void notice_metrics(const Cluster& cluster, Problems& notices) {
   if (!needs_no_token(cluster) &&
       text_at(monitor(cluster), schema::kServiceMonitor.authorization.credentialsSecret.name)
           .empty()) {
-    notices.push_back(
-        {std::string(kMetrics) + ".serviceMonitor",
-         "MetricsNeedToken",
-         "OpenBao shows its metrics only to a token that may read sys/metrics, and "
-         "spec.observability.metrics.serviceMonitor names none: Prometheus gets answer 403. Name a "
-         "Secret in authorization.credentialsSecret, or set enabled and "
-         "unauthenticatedMetricsAccess under metricsOnlyListener."});
+    notices.push_back({std::string(kMetrics) + ".serviceMonitor",
+                       "MetricsNeedToken",
+                       "Prometheus gets answer 403 without a token that may read sys/metrics. Set "
+                       "spec.observability.metrics.serviceMonitor.authorization.credentialsSecret, "
+                       "or use metricsOnlyListener with unauthenticatedMetricsAccess."});
   }
   if (array_at(cluster.spec, schema::kSpec.network.trustedIngressPeers).empty() &&
       policy_mode(cluster) != PolicyMode::Disabled) {

@@ -122,9 +122,8 @@ void check_outgoing_seal(const Cluster& cluster, const PluginSet& plugins, Probl
   if (!name.empty() && !declared && runs_seal_as_plugin(cluster, name)) {
     invalid(problems,
             "spec.plugins",
-            fmt::format("needs the entry of type kms for {} until the data has left that seal, "
-                        "because the servers start with both seals; put it back, and remove it "
-                        "after the Event SealChangeCompleted",
+            fmt::format("needs the entry of type kms for {} until the data has left that seal; put "
+                        "it back until the Event SealChangeCompleted",
                         name));
   }
 }

@@ -166,10 +166,9 @@ std::vector<FieldProblem> notices(const Cluster& cluster) {
   if (settings.cleanup_dead_servers && settings.min_quorum < cluster.replicas()) {
     found.push_back({"spec.configuration.raft.autopilot.minQuorum",
                      "MinQuorumBelowReplicas",
-                     "spec.configuration.raft.autopilot.minQuorum is smaller than spec.replicas: a "
-                     "server that is away for longer than deadServerLastContactThreshold is "
-                     "removed from Raft, and answers with old data when it comes back with its "
-                     "volume. Remove the field, or set cleanupDeadServers to false."});
+                     "spec.configuration.raft.autopilot.minQuorum is smaller than spec.replicas, "
+                     "so a server that is away for long is removed from Raft and comes back with "
+                     "old data. Remove the field, or set cleanupDeadServers to false."});
   }
   return found;
 }

@@ -2,6 +2,8 @@
 
 #include "patience.hpp"
 
+#include "baokeeper/base/sentences.hpp"
+
 namespace baokeeper::job {
 namespace {
 
@@ -15,18 +17,18 @@ Error told(Error why, const LoginInputs& login) {
   why.reason = "LoginRefused";
   if (why.message.find("no known key") != std::string::npos) {
     why.message =
-        "OpenBao does not know the key that signed the Job's token. With spec.selfInit.oidc the "
-        "operator passes new keys on now, so try again; otherwise write the API server's signing "
-        "keys to auth/" +
-        login.mount + "/config. " + why.message;
+        "OpenBao has no known key for the Job's token. Try again; without spec.selfInit.oidc, "
+        "first write the API server's signing keys to auth/" +
+        login.mount + "/config";
     return why;
   }
-  why.message = "OpenBao does not accept the login. Check that mount " + login.mount +
-                " has role " + login.role + " (jwtAuthRole) for the Job's ServiceAccount. " +
-                (why.message.contains("invalid subject")
-                     ? "If the data is another cluster's, run kubectl baokeeper create-login. "
-                     : "") +
-                why.message;
+  why.message = why.message.contains("invalid subject")
+                    ? "OpenBao refuses the login: role " + login.role + " of mount " + login.mount +
+                          " is not for the Job's ServiceAccount. If the data is another cluster's, "
+                          "run kubectl baokeeper create-login"
+                    : "OpenBao refuses the login with role " + login.role +
+                          " (jwtAuthRole) of mount " + login.mount + ". " +
+                          abridged(why.message, 100);
   return why;
 }
 

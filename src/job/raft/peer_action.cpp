@@ -349,7 +349,7 @@ void PeerAction::note_leader(const PeerSurvey& survey) {
 
 void PeerAction::too_late() {
   auto message = waiting_for_.empty() ? "nothing could be done" : waiting_for_;
-  if (refusal_) {
+  if (refusal_ && refusal_->kind != ErrorKind::Timeout) {
     message += "; the last answer was: " + refusal_->message;
   }
   finish(Outcome::Failed,

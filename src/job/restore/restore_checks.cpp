@@ -154,9 +154,7 @@ RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& c
     return std::nullopt;
   }
   return unfit("AuditDevicesDiffer",
-               fmt::format("no server of this cluster could lead with the snapshot's audit "
-                           "devices. First {}. When the servers have restarted, create the restore "
-                           "again",
+               fmt::format("the snapshot has other audit devices. First {}. Then restore again",
                            fmt::join(edits, ", and ")));
 }
 
@@ -169,10 +167,9 @@ RestoreOutcome doubt_of_copy(const StoredSnapshot& stored,
     return std::nullopt;
   }
   return unfit("CopyNotIsolated",
-               fmt::format("the snapshot was taken by a copy of {}, and its servers could drop "
-                           "database users and change passwords that the original uses. Set "
-                           "replacesOriginal in spec.restoreFrom or in a new OpenBaoRestore: false "
-                           "to isolate the cluster, or true if the original is off for good",
+               fmt::format("the snapshot is from a copy of {}, and could change passwords that the "
+                           "original uses. Set replacesOriginal: false to isolate the cluster, or "
+                           "true if the original is off for good",
                            manifest->copy_of));
 }
 

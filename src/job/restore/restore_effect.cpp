@@ -39,11 +39,10 @@ RestoreTrouble of_a_sealed_target(const Before& before, const Sight& sight) {
   }
   return not_restored(
       "TargetWasStandby",
-      fmt::format("server {} restored nothing and sealed itself. Either it had lost leadership "
-                  "when the snapshot arrived, or its volume has no room for the restored data "
-                  "beside the old; its log says which. Raise spec.storage.size if room was "
-                  "missing, and create the restore again",
-                  pod));
+      fmt::format(
+          "server {} restored nothing and sealed itself: it had lost leadership, or its volume is "
+          "too small (spec.storage.size). Its log says which. Then create the restore again",
+          pod));
 }
 
 }  // namespace
@@ -79,11 +78,9 @@ RestoreOutcome doubt_of_effect(const Before& before, const Sight& sight) {
   if (sight.probe_alive == false || became_another) {
     return std::nullopt;
   }
-  return unverified(
-      "NoProbe",
-      "the server took the snapshot and a server leads, but the Job cannot tell "
-      "whether the data was replaced. It can where it logs in with a role whose tokens "
-      "have the policy default");
+  return unverified("NoProbe",
+                    "a server leads, but the Job cannot tell whether the data was replaced, "
+                    "because its token lacks the policy default");
 }
 
 async::Task<RestoreOutcome> RestoreEffect::await() {

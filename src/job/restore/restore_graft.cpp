@@ -81,8 +81,7 @@ async::Task<Result<Done>> check_seal(bao::Client& client,
   }
   co_return make_error(ErrorKind::Invalid,
                        "the snapshot needs a seal key that the cluster does not have. Choose a "
-                       "later snapshot, or name an earlier static key in "
-                       "spec.unseal.static.previousKeySecretRef of the cluster",
+                       "later snapshot, or name the key in spec.unseal.static.previousKeySecretRef",
                        "SealMismatch");
 }
 

@@ -56,17 +56,15 @@ RestoreTrouble refused(const std::string& pod, const Error& error) {
     trouble.reason = "UploadTooSlow";
     trouble.message =
         "server " + pod +
-        " stopped reading before it had the whole snapshot, because that took too "
-        "long. Set spec.runtime.restartAt of the cluster to a new value: restarted "
-        "servers read for an hour. Then create the restore again. The server's words: " +
+        " stopped reading the snapshot, because that took too long. Set spec.runtime.restartAt to "
+        "a new value, which allows an hour, and create the restore again. " +
         error.message;
   }
   if (is_of_another_seal(error)) {
     trouble.reason = "SealMismatch";
     trouble.message =
         "the snapshot needs another seal key than the servers have. Do not force it, or every "
-        "server stays sealed: restore it into servers that have its key. The server's words: " +
-        error.message;
+        "server stays sealed";
   }
   return trouble;
 }

@@ -107,14 +107,12 @@ async::Task<Result<Done>> check_is_only_data(objectstore::Store& store,
   if (other.empty()) {
     co_return Done{};
   }
-  co_return make_error(
-      ErrorKind::Conflict,
-      fmt::format("the newest snapshot, {}, may be of a cluster that began again empty: {} has "
-                  "other data. Choose one by its whole key, in spec.restoreFrom.snapshot or with "
-                  "--key",
-                  chosen.key,
-                  other),
-      "SnapshotsDiverged");
+  co_return make_error(ErrorKind::Conflict,
+                       fmt::format("the newest snapshot, {}, may be of a cluster that began again "
+                                   "empty: {} has other data. Choose one by its whole key",
+                                   chosen.key,
+                                   other),
+                       "SnapshotsDiverged");
 }
 
 /// Whoever chose an earlier snapshot among others has given up those of the same life. A cluster
@@ -139,10 +137,8 @@ RestoreOutcome doubt_of_age(const OwnSnapshots& own, const Manifest& latest) {
   return RestoreTrouble{
       RestoreFailure::Verification,
       "SnapshotTooOld",
-      fmt::format("the latest snapshot here is of {}, and by spec.backup.schedule there should be "
-                  "newer ones. If backups went to another bucket or prefix, apply a newer recovery "
-                  "kit, or correct spec.backup.target. If there is no newer one, set "
-                  "spec.restoreFrom.ignoreNewer to {}",
+      fmt::format("the latest snapshot is of {}, but newer ones were due. Check "
+                  "spec.backup.target. If there is none, set spec.restoreFrom.ignoreNewer to {}",
                   format_rfc3339(latest.taken_at),
                   latest.key)};
 }
@@ -224,16 +220,14 @@ async::Task<RestoreOutcome> check_own_snapshots(objectstore::Store& store,
   co_return RestoreTrouble{
       RestoreFailure::Verification,
       "NewerSnapshotExists",
-      fmt::format(
-          "this cluster has taken a newer snapshot than the one of {0} that "
-          "spec.restoreFrom asks for. To go on from the newer one, set spec.restoreFrom to "
-          "cluster: {1}, namespace: {2} and snapshot: latest{3}. To give up what was written "
-          "since, set spec.restoreFrom.ignoreNewer to {4}",
-          format_rfc3339(chosen.taken_at),
-          newest->cluster,
-          newest->namespace_,
-          same_prefix ? "" : ", without target",
-          newest->key)};
+      fmt::format("this cluster has a snapshot newer than that of {0}. To use it, set "
+                  "spec.restoreFrom to cluster: {1}, namespace: {2} and snapshot: latest{3}. To "
+                  "give it up, set its ignoreNewer to {4}",
+                  format_rfc3339(chosen.taken_at),
+                  newest->cluster,
+                  newest->namespace_,
+                  same_prefix ? "" : ", without target",
+                  newest->key)};
 }
 
 async::Task<Result<std::string>> find_readable_snapshot(objectstore::Store& store,

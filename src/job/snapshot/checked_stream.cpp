@@ -17,10 +17,8 @@ Trouble doubt(const snapshot::Verdict& verdict) {
     // The server seals the checksums last. When it cannot, it just ends the stream, and logs
     // nothing.
     advice =
-        " If the seal is a KMS, the likely cause is that the server cannot use it: the KMS is "
-        "away, "
-        "or the credentials that the server started with are no longer valid. Otherwise take it "
-        "again.";
+        " If the seal is a KMS, check that it is up and accepts the server's credentials. Then "
+        "take it again.";
   }
   return {SnapshotFailure::Verification,
           baokeeper::Reason::from_text(snapshot::to_string(*verdict.doubt)),

@@ -216,8 +216,12 @@ void Snapshot::Run::conclude() {
   report_.message = trouble_->message;
   if (steps_.leftovers().any()) {
     report_.reason = "OutcomeUnknown";
-    report_.message = trouble_->message + "; an unverified object may be left in the store" +
-                      (left_ ? ": " + left_->message : "");
+    report_.message = trouble_->message + "; an unverified object may be left in the store";
+    if (left_) {  // mostly the same cause again, which would only hide the first
+      telemetry::log(telemetry::Level::Warning,
+                     "an unverified object could not be removed",
+                     {{"error", left_->message}});
+    }
   }
 }
 

@@ -237,7 +237,8 @@ void judge_network(const VaultFacts& facts, const Wish& wish, Verdict& verdict) 
       not_known(mount.path, one.configs.unknown);
     }
   }
-  if (auto why = resources::why_mounts_are_cut_off(wish.cluster, needs.destinations, nullptr);
+  if (auto why = resources::why_mounts_are_cut_off(
+          wish.cluster, needs.destinations, nullptr, needs.destinations.size());
       !why.empty()) {
     verdict.findings.push_back({Grade::Blocks, check, std::move(why), "", check});
   }

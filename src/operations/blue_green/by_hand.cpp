@@ -35,18 +35,17 @@ std::string bao_with_token(std::string_view image) {
              : fmt::format("{} pod env {} -- bao", api::kPodProgram, kVariables);
 }
 
-}  // namespace
-
+/// What a person checks where OpenBao does not let a Job in.
 std::string mend_login(const Observation& seen) {
   return fmt::format(
-      "Check that role {0} of auth/{1} exists and is bound to the Job's ServiceAccount in "
-      "namespace {2}, and that auth/{1}/config has the signing keys that the API server uses "
-      "today.",
+      "Check that role {0} of auth/{1} is bound to the Job's ServiceAccount in namespace {2}, and "
+      "that auth/{1}/config has the API server's signing keys.",
       seen.wish.executor_role,
       api::kLoginMount,
       seen.namespace_);
 }
 
+/// Gives the Jobs of `role` the rights of an upgrade. `bao`: how the command line is called.
 std::string grant_rights(std::string_view role, std::string_view bao) {
   std::string policy = api::upgrade_policy();
   std::replace(policy.begin(), policy.end(), '\n', ' ');
@@ -55,6 +54,8 @@ std::string grant_rights(std::string_view role, std::string_view bao) {
                       : fmt::format(" (and name that policy in token_policies of role {})", role);
   return fmt::format("echo '{}' | {} policy write {} -{}", policy, bao, kPolicy, more);
 }
+
+}  // namespace
 
 std::vector<std::string> human_steps(const Record& record, const Observation& seen) {
   const api::BlueGreenStatus& status = *record.blue_green;

@@ -19,13 +19,8 @@ std::vector<std::string> human_steps(const Record& record, const Observation& se
 
 /// Why a Job failed that OpenBao did not let in.
 inline constexpr Reason kLoginRefused = "ExecutorLoginRefused";
-/// What a person checks then, as a sentence.
-std::string mend_login(const Observation& seen);
 
 /// Why a Job failed whose role may not do what the Job is for.
 inline constexpr Reason kRightsMissing = "ExecutorRightsMissing";
-/// Gives executor Jobs that log in with `role` the rights of a blue-green upgrade. `bao`: how the
-/// command line is called.
-std::string grant_rights(std::string_view role, std::string_view bao = "bao");
 
 }  // namespace baokeeper::operations::blue_green

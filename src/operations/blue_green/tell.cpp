@@ -154,11 +154,10 @@ void tell_break_glass(const Teller& teller, const Record& before, const Record& 
   const Reason type = is ? Reason("BreakGlassEntered") : Reason("BreakGlassAcknowledged");
   teller.audit(type, {{"reason", glass.reason}, {"job", status_of(before).last_job_failure}});
   if (is) {
-    teller.warn(type,
-                fmt::format("{}: {} The operator stopped. status.breakGlass has the steps, and the "
-                            "nonce that lets it go on.",
-                            glass.reason,
-                            as_sentence(glass.message)));
+    teller.warn(
+        type,
+        fmt::format(
+            "{}: {} Follow status.breakGlass.steps.", glass.reason, as_sentence(glass.message)));
   } else {
     teller.event(type, "A person let the operator go on.");
   }

@@ -263,8 +263,7 @@ JobReading read_job(const ExpectedJob& expected,
     return reading(JobReadingKind::CannotStart,
                    expected,
                    "Kubernetes refuses its pod, and \"kubectl describe job " + expected.name +
-                       "\" says why. If a LimitRange or a quota wants other requests or limits, "
-                       "set spec.jobResources of the OpenBaoCluster for the next Job");
+                       "\" says why. For a LimitRange or a quota, set spec.jobResources");
   }
   return reading(
       JobReadingKind::Running, expected, pod == nullptr ? "no pod of it exists yet" : "it runs");

@@ -92,7 +92,7 @@ RehearsalStatus failed_with(RehearsalStatus status, Problem problem, WallTime no
 RehearsalStatus concluded(RehearsalStatus status,
                           const job::RehearsalReport& report,
                           WallTime now) {
-  constexpr std::size_t kLongestMessage = 1500;
+  constexpr std::size_t kLongestMessage = 180;  // status.rehearsal.findings has them all
   status.findings = report.findings;
   if (const auto lost = messages_with(status, CheckVerdict::Refused); !lost.empty()) {
     return failed_with(

@@ -71,7 +71,7 @@ async::Task<void> RehearsalTurn::ask_checks() {
       seen_.refusal = Problem{row->reason, as_if + check.message};
     }
     if (row != rows.end() && !row->transient && check.verdict == api::CheckVerdict::Unknown) {
-      seen_.doubt = fmt::format("Check {} cannot run: {}", check.name, check.message);
+      seen_.doubt = check.message;
     }
     if (check.name == "OneLeader") {
       seen_.has_leader = check.verdict == api::CheckVerdict::Passed;

@@ -142,11 +142,10 @@ Step decide_pull_image(const Record& record, const Observation& seen) {
   }
   for (const auto& [node, pull] : seen.pulls) {
     if (pull.state == WorkView::State::Failed && pull.bad_image) {
+      constexpr std::size_t kLongestCause = 200;
       return fail("ImagePullFailed",
-                  fmt::format("{} does not work: {} Nothing was touched. Correct spec.version or "
-                              "spec.image, or ask for a retry.",
-                              upgrade.target_image,
-                              as_sentence(pull.message)));
+                  fmt::format("{} Check spec.version and spec.image.",
+                              abridged(as_sentence(pull.message), kLongestCause)));
     }
     const bool other = pull.state == WorkView::State::Succeeded &&
                        !same_version(pull.version, upgrade.target_version);

@@ -160,10 +160,8 @@ std::optional<Step> decide_overtaken(const Record& record, const Observation& se
     return std::nullopt;
   }
   return fail(kRevertRefused,
-              fmt::format("A server of a later version than {} came to lead while servers were "
-                          "going back to it. Those that went back cannot lead any more, so the "
-                          "rest is left as it is. Set spec.version to the later version to go on, "
-                          "or restore a snapshot taken before the upgrade.",
+              fmt::format("A server later than {} has led, so there is no way back. Set "
+                          "spec.version to that server's version.",
                           upgrade.target_version));
 }
 
@@ -191,9 +189,8 @@ std::optional<Step> decide_retarget(const Record& record, const Observation& see
     return retarget(record, seen);
   }
   return fail(kRevertRefused,
-              fmt::format("There is no way back to {}: a server of a later version has led, and no "
-                          "earlier one can lead on that data any more. Set spec.version to {} to "
-                          "go on, or restore a snapshot taken before the upgrade.",
+              fmt::format("There is no way back to {}, because a server of a later version has "
+                          "led. Set spec.version to {}.",
                           seen.wish.version,
                           upgrade.target_version));
 }

@@ -1,7 +1,6 @@
 #include "find_seal_key.hpp"
 
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -26,11 +25,9 @@ async::Task<Result<kube::Object>> find_seal_key(kube::Api& api,
       ErrorKind::NotFound,
       fmt::format(
           "The snapshot was sealed with key {}, and no Secret of {} has a key of that name. "
-          "Use a newer snapshot, or bring the key back: {}. {}",
+          "Use a newer snapshot, or bring the key back.",
           key_id,
-          cluster->key.name,
-          manual_page("docs/operations/seals.md#older-snapshots"),
-          api::kEarlierSealAdvice));
+          cluster->key.name));
 }
 
 }  // namespace baokeeper::operations

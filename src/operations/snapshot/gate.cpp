@@ -19,6 +19,7 @@ using Verdict = SnapshotVerdict::Kind;
 /// After the first attempt that failed; after the second, twice as long.
 constexpr std::chrono::seconds kBetweenAttempts{30};
 constexpr std::chrono::minutes kLongSnapshot{15};
+constexpr std::size_t kLongestCause = 180;  // all of it is in the record of the snapshot
 
 WallTime whole(WallTime time) { return std::chrono::floor<std::chrono::seconds>(time); }
 
@@ -41,8 +42,9 @@ SnapshotStep decide_stuck(const SnapshotGate& gate,
   if (api::counted_time(pauses, since, seen.now) >= kSnapshotStartPatience) {
     return {StepKind::DeleteJob, verdict.reason, given_up(verdict), {}};
   }
-  return wait(verdict.message + ". " + how_to_decline(seen.field),
-              since + gate.paused + kSnapshotStartPatience);
+  return wait(
+      abridged(as_sentence(verdict.message), kLongestCause) + " " + how_to_decline(seen.field),
+      since + gate.paused + kSnapshotStartPatience);
 }
 
 SnapshotStep decide_attempt(const SnapshotGate& gate, const SnapshotSight& seen) {
@@ -67,13 +69,10 @@ SnapshotStep decide_next_attempt(const SnapshotGate& gate, const SnapshotSight& 
   if (snapshot.attempts >= kSnapshotAttempts) {
     return {StepKind::GiveUp,
             kSnapshotFailed,
-            fmt::format("The snapshot before the upgrade failed {} times, the last time with {}: "
-                        "{} Nothing was touched. Put that right and ask for a retry, or set {} "
-                        "to false.",
+            fmt::format("The snapshot before the upgrade failed {} times ({}): {}",
                         snapshot.attempts,
                         snapshot.failure_reason,
-                        as_sentence(snapshot.failure_message),
-                        seen.field),
+                        abridged(as_sentence(snapshot.failure_message), kLongestCause)),
             {}};
   }
   const WallTime next =
@@ -84,7 +83,7 @@ SnapshotStep decide_next_attempt(const SnapshotGate& gate, const SnapshotSight& 
                     snapshot.attempts,
                     kSnapshotAttempts,
                     snapshot.failure_reason,
-                    as_sentence(snapshot.failure_message)),
+                    abridged(as_sentence(snapshot.failure_message), kLongestCause)),
         next);
   }
   if (!seen.secrets_asked || !seen.next) {

@@ -16,10 +16,9 @@ using enum api::CheckVerdict;
 
 /// A server that cannot get its image is the first to have another one, but only in its place.
 std::string_view other_registry(bool rolling) {
-  return rolling ? " Set spec.version back, and spec.image to a registry that still has that "
-                   "version; then upgrade."
-                 : " Set spec.upgrade.strategy to RollingUpdate, spec.version back, and "
-                   "spec.image to a registry that still has that version; then upgrade.";
+  return rolling ? " Set spec.version back, and spec.image to a registry that has it."
+                 : " With strategy RollingUpdate, set spec.version back and spec.image to a "
+                   "registry that has it.";
 }
 
 Finding refused(const Trouble& trouble) { return {Refused, trouble.message}; }
@@ -135,9 +134,9 @@ Finding check_quorum(const Checked& seen) {
     return {};
   }
   if (replicas == 2 && seen.rolling && !seen.midway) {
-    return {Refused,
-            "One of two servers has no quorum while the other restarts. Set spec.replicas to 3, or "
-            "set spec.version back and spec.upgrade.strategy to BlueGreen."};
+    return {
+        Refused,
+        "With two servers the cluster loses its quorum at each restart. Set spec.replicas to 3."};
   }
   servers::Quorum quorum = servers::quorum_of({&seen}, seen.raft);
   if (!seen.raft) {
@@ -215,14 +214,13 @@ Finding check_login(const Checked& seen) {
     return {Unknown, "The login was not tried: no server leads."};
   }
   if (!seen.login->ok) {
-    std::string message = fmt::format("The operator cannot log in: {}.", seen.login->error);
-    if (seen.login->missing) {
-      message += fmt::format(
-          " Put a token that may do what the upgrade asks for into Secret {0}-root-token (key "
-          "token, label openbao.org/cluster={0}).",
-          seen.cluster);
-    }
-    return {Refused, std::move(message)};
+    return {Refused,
+            seen.login->missing
+                ? fmt::format("The operator has no login. Create one, or put a token into Secret "
+                              "{0}-root-token (key token, label openbao.org/cluster={0}).",
+                              seen.cluster)
+                : fmt::format("The operator cannot log in: {}",
+                              abridged(as_sentence(seen.login->error), 160))};
   }
   if (!seen.step_down_jobs && seen.replicas > 1) {
     return {Passed,

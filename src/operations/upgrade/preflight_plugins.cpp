@@ -16,12 +16,10 @@ Finding finding_of(const servers::PluginVerdict& verdict) {
 
 Finding check_plugins(const Checked& seen) {
   if (seen.registration == Registration::BeginsWithOptionalDownloads) {
-    return {
-        api::CheckVerdict::Refused,
-        fmt::format("Servers of {} register the plugins in spec.plugins, and one that could not "
-                    "download a plugin would look healthy and never lead. Remove "
-                    "spec.configuration.plugin.downloadBehavior, or set autoRegister to false.",
-                    seen.target_version)};
+    return {api::CheckVerdict::Refused,
+            fmt::format("A server of {} that cannot download a plugin would look healthy and never "
+                        "lead. Remove spec.configuration.plugin.downloadBehavior.",
+                        seen.target_version)};
   }
   if (seen.plugins) {
     return finding_of(*seen.plugins);
@@ -29,11 +27,9 @@ Finding check_plugins(const Checked& seen) {
   if (seen.registration == Registration::Begins) {
     return {
         api::CheckVerdict::Unknown,
-        fmt::format("Servers of {} register the plugins in spec.plugins, and cannot lead if one "
-                    "was registered by hand; the operator could not read the catalog. Set "
-                    "spec.configuration.plugin.autoRegister to false. Or, if bao plugin list "
-                    "shows none of them in that version, add PluginsMatch to "
-                    "spec.upgrade.skipChecks.",
+        fmt::format("The plugin catalog could not be read, and {} cannot lead if one of "
+                    "spec.plugins was registered by hand. Set "
+                    "spec.configuration.plugin.autoRegister to false, or skip check PluginsMatch.",
                     seen.target_version)};
   }
   return {};

@@ -5,6 +5,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <set>
 
 namespace baokeeper::operations::upgrade {
 namespace {
@@ -23,22 +24,14 @@ bool has(const std::vector<std::string_view>& names, std::string_view name) {
 std::string way_past_mounts(const Checked& seen,
                             const std::vector<std::string_view>& auth,
                             const std::vector<std::string_view>& secret) {
-  if (seen.namespace_closed) {
-    return fmt::format(
-        " Or, if you know that no closed namespace has an auth method of type {} or a secrets "
-        "engine of type {}, and bao auth list and bao secrets list show none in the others, add "
-        "MountsSupported to spec.upgrade.skipChecks.",
-        fmt::join(auth, ", "),
-        fmt::join(secret, ", "));
-  }
-  if (!seen.mounts_withheld) {
+  if (!seen.namespace_closed && !seen.mounts_withheld) {
     return {};
   }
+  std::set<std::string_view> types(auth.begin(), auth.end());
+  types.insert(secret.begin(), secret.end());
   return fmt::format(
-      " Give it that right. Or look yourself: if bao auth list shows no type {} and bao secrets "
-      "list no type {}, in any namespace, add MountsSupported to spec.upgrade.skipChecks.",
-      fmt::join(auth, ", "),
-      fmt::join(secret, ", "));
+      " Or, if no mount has type {}, add MountsSupported to spec.upgrade.skipChecks.",
+      fmt::join(types, ", "));
 }
 
 }  // namespace
@@ -55,8 +48,7 @@ Finding check_seal(const Checked& seen) {
     return {};
   }
   return {Refused,
-          fmt::format("{} has no seal {} any more; its servers would not start. Declare the plugin "
-                      "that replaces it in spec.plugins first.",
+          fmt::format("{} has seal {} only as a plugin. Declare that in spec.plugins first.",
                       seen.target_version,
                       *seen.seal_type)};
 }
@@ -72,7 +64,7 @@ Finding check_mounts(const Checked& seen) {
     const std::string why =
         no_login ? "the operator cannot log in: " + seen.login->error : seen.mounts_trouble;
     return {Unknown,
-            fmt::format("It is not known whether {} still has everything that is mounted{}{}.{}",
+            fmt::format("It is not known whether {} supports all mounts{}{}.{}",
                         seen.target_version,
                         why.empty() ? "" : ": ",
                         why,
@@ -91,12 +83,11 @@ Finding check_mounts(const Checked& seen) {
   }
   return {
       Refused,
-      fmt::format("{} has no such plugin built in any more: {}{}. Declare the external plugin "
-                  "in spec.plugins with spec.configuration.plugin.autoRegister: true and tune the "
-                  "mount to its version, or disable the mount.",
-                  seen.target_version,
-                  first,
-                  more > 0 ? fmt::format(" and {} more", more) : "")};
+      fmt::format(
+          "{} has no built-in plugin for {}{}. Declare it in spec.plugins, or disable the mount.",
+          seen.target_version,
+          first,
+          more > 0 ? fmt::format(" and {} more", more) : "")};
 }
 
 Finding find_removed_key(const std::vector<std::string_view>& names,
@@ -111,8 +102,8 @@ Finding find_removed_key(const std::vector<std::string_view>& names,
   for (const std::string& key : *keys) {
     if (has(names, key)) {
       return {Refused,
-              fmt::format("{} does not know the configuration key {} any more; remove from spec "
-                          "what is rendered as it first.",
+              fmt::format("{} does not know the configuration key {} any more. Remove the field of "
+                          "spec that sets it.",
                           target,
                           key)};
     }

@@ -44,8 +44,8 @@ Finding check_no_downgrade(const Checked& seen) {
     return {};
   }
   return {Refused,
-          fmt::format("{} is earlier than {}, which runs. Set spec.version back to {}; to go to an "
-                      "earlier version restore a snapshot of it into a new cluster.",
+          fmt::format("{} is earlier than {}, which runs, and cannot read its data. Set "
+                      "spec.version back to {}.",
                       upgrade.target_version,
                       upgrade.from_version,
                       upgrade.from_version)};
@@ -83,9 +83,8 @@ Finding check_forwarding(const Checked& seen) {
     return {};
   }
   return {Refused,
-          fmt::format("Standbys of {0} cannot hand requests on to a leader of {1}, so that clients "
-                      "would fail during the upgrade. Go straight to 2.7: set spec.version to "
-                      "2.7.2{2}.",
+          fmt::format("Standbys of {0} cannot forward requests to a leader of {1}. Go straight to "
+                      "2.7: set spec.version to 2.7.2{2}.",
                       upgrade.target_version,
                       upgrade.from_version,
                       seen.rolling ? "" : " and spec.upgrade.strategy to RollingUpdate")};

@@ -104,10 +104,10 @@ async::Task<std::optional<servers::PluginVerdict>> compare_plugins(
   if (!inventory) {
     co_return servers::PluginVerdict{
         Kind::Unknown,
-        fmt::format("It is not known whether spec.plugins fits OpenBao's catalog: {}. To go on "
-                    "without this check, add {} to spec.upgrade.skipChecks.",
-                    inventory.error().message,
-                    servers::kPluginsMatch)};
+        fmt::format(
+            "The plugin catalog cannot be checked: {}. Or add {} to spec.upgrade.skipChecks.",
+            inventory.error().message,
+            servers::kPluginsMatch)};
   }
   co_return servers::judge_plugins(change, *inventory);
 }

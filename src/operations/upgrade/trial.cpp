@@ -78,7 +78,7 @@ api::UpgradeCheck check_blue_green(const api::Cluster& cluster) {
   if (api::executor_role(cluster).empty()) {
     return {"BlueGreen",
             api::CheckVerdict::Refused,
-            "Jobs move the votes, and have no JWT role to log in with: run kubectl baokeeper "
+            "The upgrade's Jobs have no JWT role to log in with: run kubectl baokeeper "
             "create-login, or set spec.upgrade.jwtAuthRole."};
   }
   return {"BlueGreen",

@@ -31,12 +31,10 @@ std::string lack_of_domains(const Domains& domains, std::size_t voters, std::str
   const std::size_t needed = 1 + ((voters - 1) / spare_voters(voters));
   return domains.size() >= needed
              ? ""
-             : fmt::format(
-                   "The servers need {} {} and can use {}, so add some first, or accept the risk "
-                   "with check Placement in spec.warnings.ignore. ",
-                   needed,
-                   kind,
-                   domains.size());
+             : fmt::format("The servers need {} {} and can use {}, so add some first. ",
+                           needed,
+                           kind,
+                           domains.size());
 }
 
 /// A new volume is made where the scheduler puts its pod, so the command works with any storage.
@@ -47,23 +45,20 @@ api::Warning crowding(Reason reason,
                       const std::string& first) {
   const auto& [name, pods] = domain;
   const std::string_view kind = reason == "MajorityOnOneNode" ? "node" : "zone";
-  return {
-      std::move(reason),
-      name,
-      fmt::format(
-          "The cluster loses its quorum with {0} {1}, which has {2} of its {3} voters ({4}). {5}"
-          "Once another {0} takes pods, move {6}. If its volume is not bound to this {0}, it is "
-          "enough to delete the pod. With any volume: {7}",
-          kind,
+  return {std::move(reason),
           name,
-          pods.size(),
-          voters,
-          fmt::join(pods, ", "),
-          first,
-          pods.back(),
-          api::replace_command(cluster.namespace_, cluster.name, pods.back())),
-      {},
-      std::ssize(pods)};
+          fmt::format("The cluster loses its quorum with {0} {1}, which has {2} of its {3} voters "
+                      "({4}). {5}To move {6} to another {0}: {7}",
+                      kind,
+                      name,
+                      pods.size(),
+                      voters,
+                      fmt::join(pods, ", "),
+                      first,
+                      pods.back(),
+                      api::replace_command(cluster.namespace_, cluster.name, pods.back())),
+          {},
+          std::ssize(pods)};
 }
 
 }  // namespace

@@ -62,9 +62,8 @@ std::vector<api::Warning> decide_space(const History& history,
   }
   return {{"SpaceReclaimable",
            leader,
-           fmt::format("{} in the database files of {} are unused, and probably as much on the "
-                       "other servers. OpenBao fills that space again, but never gives it back. "
-                       "New volumes win it back while the cluster serves: {}",
+           fmt::format("{} in the database files of {} are unused. OpenBao uses that space again, "
+                       "but only new volumes give it back: {}",
                        rough_size(unused),
                        leader,
                        api::replace_command(cluster.namespace_, cluster.name)),

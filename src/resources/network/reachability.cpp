@@ -176,20 +176,16 @@ std::string why_clients_are_shut_out(const api::Cluster& cluster) {
     if (text_at(cluster.spec, service.externalTrafficPolicy) == "Local") {
       return {};
     }
-    return "Clients of the load balancer reach the servers with the address of a node, which the "
-           "network policy does not admit. Set spec.service.externalTrafficPolicy: Local, or add "
-           "the nodes to spec.network.trustedIngressPeers: [{ipBlock: {cidr: NODE-RANGE}}].";
+    return "The network policy blocks the load balancer's clients, which arrive with a node's "
+           "address. Set spec.service.externalTrafficPolicy: Local, or add the nodes to "
+           "spec.network.trustedIngressPeers.";
   }
   return fmt::format(
       "{} is {}, and the network policy admits nobody from outside. Add the clients{} to "
-      "spec.network.trustedIngressPeers: [{{ipBlock: {{cidr: RANGE}}}}]{}. If you keep policies of "
-      "your own, set spec.network.policy: Disabled.",
+      "spec.network.trustedIngressPeers: [{{ipBlock: {{cidr: RANGE}}}}].",
       leads_outside(type) ? "spec.service.type" : "spec.readReplicas.service.type",
       leads_outside(type) ? type : read_type,
-      text_at(cluster.spec, service.externalTrafficPolicy) == "Local" ? "" : " and the nodes",
-      type == "LoadBalancer"
-          ? ", or set spec.service.loadBalancerSourceRanges and externalTrafficPolicy: Local"
-          : "");
+      text_at(cluster.spec, service.externalTrafficPolicy) == "Local" ? "" : " and the nodes");
 }
 
 bool admits_clients(const api::Cluster& cluster) {
@@ -205,7 +201,8 @@ bool admits_clients(const api::Cluster& cluster) {
 
 std::string why_mounts_are_cut_off(const api::Cluster& cluster,
                                    std::span<const api::Destination> destinations,
-                                   const ApiServer* api_server) {
+                                   const ApiServer* api_server,
+                                   std::size_t most_named) {
   if (destinations.empty() || api::policy_mode(cluster) != api::PolicyMode::Enabled ||
       api::is_kept_copy(cluster)) {
     return {};
@@ -213,7 +210,7 @@ std::string why_mounts_are_cut_off(const api::Cluster& cluster,
   const array& given = array_at(cluster.spec, schema::kSpec.network.egressRules);
   array rules = outside_egress(cluster);
   rules.insert(rules.end(), given.begin(), given.end());
-  constexpr std::size_t kMostNamed = 10;
+  std::size_t more = 0;
   std::vector<std::string> cut_off;
   std::set<std::string> to_add;
   for (const api::Destination& to : destinations) {
@@ -221,8 +218,12 @@ std::string why_mounts_are_cut_off(const api::Cluster& cluster,
       return rule_reaches(cluster, as_rule(rule), to);
     };
     const bool is_local = to.host == "localhost" || lies_in(to.host, "127.0.0.0/8");
-    if (cut_off.size() < kMostNamed && !is_local && !is_own_api_server(cluster, to, api_server) &&
+    if (!is_local && !is_own_api_server(cluster, to, api_server) &&
         !goes_through_proxy(cluster, to) && std::ranges::none_of(rules, reaches)) {
+      if (cut_off.size() == most_named) {
+        ++more;
+        continue;
+      }
       cut_off.push_back(fmt::format("{} port {} for {}", to.host, to.port, to.mount));
       to_add.insert(rule_text(cluster, to.host, to.port));
     }
@@ -238,14 +239,11 @@ std::string why_mounts_are_cut_off(const api::Cluster& cluster,
     const auto endpoint = text_at(cluster.spec, schema::kSpec.backup.target.endpoint);
     to_add.insert(rule_text(cluster, {}, api::store_port(proxy.empty() ? endpoint : proxy)));
   }
-  return fmt::format(
-      "The network policy does not let the servers reach {}. Add to spec.network.egressRules, as "
-      "narrow as you can: [{}]{}. If you keep egress policies of your own, set "
-      "spec.network.policy: IngressOnly.",
-      fmt::join(cut_off, ", "),
-      fmt::join(to_add, ", "),
-      store_needs_rule ? ", which includes the object store, because backups need a rule then"
-                       : "");
+  return fmt::format("The network policy blocks {}{}. Add to spec.network.egressRules{}: [{}].",
+                     fmt::join(cut_off, ", "),
+                     more == 0 ? "" : fmt::format(" and {} more", more),
+                     store_needs_rule ? ", also for the object store" : "",
+                     fmt::join(to_add, ", "));
 }
 
 }  // namespace baokeeper::resources

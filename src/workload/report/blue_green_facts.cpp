@@ -1,11 +1,8 @@
 #include "blue_green_facts.hpp"
 
-#include "move_facts.hpp"
+#include "upgrade_ways.hpp"
 
-#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
-#include "baokeeper/api/recovery_pages.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -14,6 +11,7 @@ namespace {
 
 using api::BlueGreenPhase;
 using api::BlueGreenStatus;
+using api::Remedy;
 using api::Side;
 using State = status::Upgrade::State;
 
@@ -24,29 +22,19 @@ std::string way(const BlueGreenStatus& upgrade) {
       "The upgrade from {} to {}", shown(upgrade, Side::Blue), shown(upgrade, Side::Green));
 }
 
-std::string more_about(const Reason& reason) {
-  return fmt::format("More: {}.", manual_page(api::recovery_page(reason)));
-}
-
 bool goes_back(const BlueGreenStatus& upgrade) {
   return upgrade.phase == BlueGreenPhase::RollingBack ||
          upgrade.phase == BlueGreenPhase::RollbackCleanup;
 }
 
-status::Upgrade broken_glass(const api::Cluster& cluster, const api::BreakGlass& glass) {
+status::Upgrade broken_glass(const api::BreakGlass& glass) {
   status::Upgrade facts;
   facts.state = State::Failed;
   facts.reason = glass.reason;
   facts.degraded_reason = "BreakGlassRequired";
-  facts.message = fmt::format(
-      "{} The operator does nothing until you have decided. Follow status.breakGlass.steps, then "
-      "let it go on: kubectl -n {} patch openbaocluster {} --type merge -p "
-      "'{{\"spec\":{{\"breakGlassAck\":\"{}\"}}}}'. {}",
-      glass.message,
-      cluster.key.namespace_,
-      cluster.key.name,
-      glass.nonce,
-      more_about(glass.reason));
+  facts.message =
+      with_cause("The rollback has failed. Follow status.breakGlass.steps. ", glass.message);
+  facts.ways = {{.action = Remedy::Acknowledge}};
   return facts;
 }
 
@@ -55,40 +43,38 @@ status::Upgrade stopped(const api::Cluster& cluster, const BlueGreenStatus& upgr
   status::Upgrade facts;
   const auto& failure = *upgrade.failure;
   facts.degraded_reason = failure.reason;
+  facts.ways = ways_forward(cluster, failure.reason);
+  const std::string target = shown(upgrade, Side::Green);
   if (upgrade.way_back == api::WayBack::Closed) {
     facts.state = State::Running;
-    facts.message = fmt::format(
-        "{} cannot be rolled back any more, and goes on as soon as it can: {} If it does not, try "
-        "again: {}. {}",
-        way(upgrade),
-        failure.message,
-        asking_for(cluster, "retry"),
-        more_about(failure.reason));
+    facts.message =
+        with_cause(fmt::format("The upgrade to {} is held up, and has no way back: ", target),
+                   failure.message);
     return facts;
   }
   facts.state = State::Failed;
   facts.reason = failure.reason;
-  facts.message = fmt::format("{} has stopped: {} Try again: {}. Roll it back: {}. {}",
-                              way(upgrade),
-                              failure.message,
-                              asking_for(cluster, "retry"),
-                              asking_for(cluster, "rollback"),
-                              more_about(failure.reason));
+  facts.message =
+      with_cause(fmt::format("The upgrade to {} has stopped: ", target), failure.message);
+  // The Jobs of a rollback would be refused as well.
+  const bool lacks_login =
+      failure.reason == "ExecutorLoginRefused" || failure.reason == "ExecutorRightsMissing";
+  if (!goes_back(upgrade) && !lacks_login) {
+    facts.ways.push_back(
+        {.action = Remedy::Rollback, .when = "To stay with " + shown(upgrade, Side::Blue)});
+  }
   return facts;
 }
 
-status::Upgrade awaiting_promotion(const api::Cluster& cluster, const BlueGreenStatus& upgrade) {
+status::Upgrade awaiting_promotion(const BlueGreenStatus& upgrade) {
   status::Upgrade facts;
   facts.state = State::Running;
   facts.reason = kAwaitingPromotion;
-  facts.message = fmt::format(
-      "The new servers of {} have all data of those of {}, and wait for your decision. Promote "
-      "them: {}. Remove them: {}. {}",
-      shown(upgrade, Side::Green),
-      shown(upgrade, Side::Blue),
-      asking_for(cluster, "promote"),
-      asking_for(cluster, "rollback"),
-      more_about(kAwaitingPromotion));
+  facts.message =
+      fmt::format("The new servers of {} have all data, and wait for you to promote them.",
+                  shown(upgrade, Side::Green));
+  facts.ways = {{.action = Remedy::Promote},
+                {.action = Remedy::Rollback, .when = "To stay with " + shown(upgrade, Side::Blue)}};
   return facts;
 }
 
@@ -104,21 +90,17 @@ status::Upgrade under_way(const api::Cluster& cluster, const BlueGreenStatus& up
     return facts;
   }
   if (upgrade.waiting_reason == kAwaitingPromotion) {
-    return awaiting_promotion(cluster, upgrade);
+    return awaiting_promotion(upgrade);
   }
   if (goes_back(upgrade)) {
     facts.reason = "RollingBack";
-    facts.message =
-        fmt::format("{} is being rolled back ({}): {} status.blueGreen shows how far it is.",
-                    way(upgrade),
-                    upgrade.rollback_reason,
-                    upgrade.rollback_message);
+    facts.message = with_cause(
+        fmt::format("{} is being rolled back ({}): ", way(upgrade), upgrade.rollback_reason),
+        upgrade.rollback_message);
     return facts;
   }
-  const std::string back =
-      upgrade.way_back == api::WayBack::Open
-          ? fmt::format("To roll it back: {}.", asking_for(cluster, "rollback"))
-          : std::string("It cannot be rolled back any more.");
+  const char* back = upgrade.way_back == api::WayBack::Open ? "It can still be rolled back."
+                                                            : "It cannot be rolled back any more.";
   facts.message =
       fmt::format("{} is under way; status.blueGreen shows where it is and what it waits for. {}",
                   way(upgrade),
@@ -132,11 +114,10 @@ status::Upgrade not_understood(const BlueGreenStatus& upgrade) {
   facts.state = State::Failed;
   facts.reason = facts.degraded_reason = "PhaseUnknown";
   facts.message = fmt::format(
-      "A blue-green upgrade is in phase {}, and another operator or a newer release of this one "
-      "began it, so it is left as it is and no server is changed. Let that one end it: run the "
-      "newer release, or give the clusters back to the other operator, as {} says.",
-      upgrade.unknown_phase,
-      manual_page("docs/takeover.md#the-way-back"));
+      "Another operator or a newer release has left a blue-green upgrade in phase {}. Let that one "
+      "finish it.",
+      upgrade.unknown_phase);
+  facts.ways = {{.action = Remedy::Repair}};
   return facts;
 }
 
@@ -149,20 +130,20 @@ status::Upgrade taken_back(const api::Cluster& cluster,
   facts.state = asked_for ? State::TakenBack : State::Failed;
   facts.reason = target.reason;
   facts.degraded_reason = asked_for ? Reason() : target.reason;
-  std::string again;
-  if (const auto check = api::awaited_check(target.reason, checks); !check.empty()) {
-    again = fmt::format("It begins again by itself when check {} passes. ", check);
-  } else if (api::retry_may_help(target.reason)) {
-    again = fmt::format("To try again: {}. Or set spec.version and spec.image to another target. ",
-                        asking_for(cluster, "retry"));
+  facts.message =
+      with_cause(fmt::format("The upgrade to {} {}: ",
+                             target.version,
+                             target.revision.empty() ? "did not start" : "was rolled back"),
+                 target.message,
+                 begins_again(target.reason, checks));
+  facts.ways = ways_forward(cluster, target.reason, checks);
+  if (asked_for) {
+    facts.ways = {{.action = Remedy::Retry, .when = "To upgrade after all"}};
   }
-  facts.message = fmt::format("The upgrade to {} {}. {} {}{}",
-                              target.version,
-                              target.revision.empty() ? "did not start, and nothing changed"
-                                                      : "was rolled back; the old servers serve",
-                              target.message,
-                              again,
-                              more_about(target.reason));
+  if (const auto running = cluster.release()) {
+    facts.ways.insert(asked_for ? facts.ways.begin() : facts.ways.end(),
+                      way_to(cluster, *running, "To stay with " + running->version));
+  }
   return facts;
 }
 
@@ -177,7 +158,7 @@ std::optional<status::Upgrade> blue_green_facts(const api::Cluster& cluster,
   const auto upgrade = api::blue_green_status(cluster);
   const auto glass = api::break_glass(cluster);
   if (glass && glass->active) {
-    return broken_glass(cluster, *glass);
+    return broken_glass(*glass);
   }
   if (!upgrade) {
     return std::nullopt;

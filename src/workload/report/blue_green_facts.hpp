@@ -1,6 +1,5 @@
 // What status says of a blue-green upgrade, from the record that the upgrade keeps in status: under
-// way, waiting for a person, going back, stopped, or taken back for good. Every sentence names what
-// a person can do, as a command. Pure.
+// way, waiting for a person, going back, stopped, or taken back for good. Pure.
 #pragma once
 
 #include "baokeeper/api/blue_green.hpp"

@@ -1,14 +1,16 @@
 #include "upgrade_facts.hpp"
 
 #include "blue_green_facts.hpp"
+#include "upgrade_ways.hpp"
 
-#include "baokeeper/api/activity/awaited_check.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/rehearsal/rehearsal.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/version.hpp"
 #include "baokeeper/servers/circumstances.hpp"
 
+#include <boost/json/serialize.hpp>
 #include <fmt/format.h>
 
 #include <optional>
@@ -33,6 +35,61 @@ void note_lock(const api::OperationLock& lock, status::Upgrade& upgrade) {
   upgrade.lock_message = "The upgrade waits. " + api::lock_message(lock);
 }
 
+/// The latest release that status knows of, which is the one that has led. After a way back that
+/// was overtaken, status may know none.
+api::WayOut way_on_after_revert(const api::Cluster& cluster, const api::UpgradeStatus& progress) {
+  api::Release latest{progress.target_version, progress.target_image};
+  for (const api::Release& other : {api::Release{progress.from_version, progress.from_image},
+                                    cluster.release().value_or(api::Release{})}) {
+    if (is_newer(other.version, latest.version)) {
+      latest = other;
+    }
+  }
+  return is_newer(latest.version, cluster.version())
+             ? way_to(cluster, latest)
+             : api::WayOut{.action = api::Remedy::EditSpec, .subject = "spec.version"};
+}
+
+std::vector<api::WayOut> ways_of_rolling(const api::Cluster& cluster,
+                                         const api::UpgradeStatus& progress,
+                                         const Reason& reason) {
+  if (reason == "RevertRefused") {
+    return {way_on_after_revert(cluster, progress)};
+  }
+  auto ways = ways_forward(cluster, reason, progress.checks);
+  const api::Release from{progress.from_version, progress.from_image};
+  const bool open = progress.way_back != api::WayBack::Closed;
+  const bool goes_back =
+      from.version == progress.target_version && from.image == progress.target_image;
+  if (reason.needs_other_version()) {
+    const api::Release stays = open ? from : cluster.release().value_or(from);
+    ways.push_back(way_to(cluster, stays, "To stay with " + stays.version));
+  } else if (open && !goes_back) {
+    ways.push_back({.action = api::Remedy::Rollback, .when = "To stay with " + from.version});
+  }
+  return ways;
+}
+
+std::vector<api::WayOut> ways_of_rehearsal(const api::Cluster& cluster,
+                                           const api::RehearsalStatus& failed) {
+  auto ways = ways_forward(cluster, failed.reason);
+  const bool target_is_bad =
+      failed.reason == "RehearsalDiffers" || failed.reason == "RehearsalTargetFails";
+  ways.insert(
+      target_is_bad ? ways.begin() : ways.end(),
+      api::WayOut{.action = api::Remedy::Rollback, .when = "To stay with " + failed.from_version});
+  // The upgrade's own checks would refuse again whatever else has stopped it.
+  if (std::string_view(failed.reason).starts_with("Rehearsal")) {
+    kube::json::array skipped = array_at(cluster.spec, schema::kSpec.upgrade.skipChecks);
+    skipped.emplace_back(api::kRehearsalCheck);
+    ways.push_back({api::Remedy::EditSpec,
+                    "spec.upgrade.skipChecks",
+                    kube::json::serialize(skipped),
+                    "To upgrade all the same, which cannot be undone"});
+  }
+  return ways;
+}
+
 status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus& progress) {
   status::Upgrade upgrade;
   // Short of details that change with every server: those are in status.upgrade.
@@ -41,12 +98,11 @@ status::Upgrade under_way(const api::Cluster& cluster, const api::UpgradeStatus&
   if (progress.failure) {
     upgrade.state = State::Failed;
     upgrade.reason = upgrade.degraded_reason = progress.failure->reason;
-    upgrade.message = fmt::format("The upgrade {} stopped: {}", way, progress.failure->message);
-    if (const auto check = api::awaited_check(upgrade.reason, progress.checks); !check.empty()) {
-      upgrade.message += fmt::format(" It begins again by itself when check {} passes.", check);
-    } else if (api::retry_may_help(upgrade.reason)) {
-      upgrade.message += " To try again, set spec.upgrade.requests.retry to a new value.";
-    }
+    upgrade.message =
+        with_cause(fmt::format("The upgrade to {} has stopped: ", progress.target_version),
+                   progress.failure->message,
+                   begins_again(upgrade.reason, progress.checks));
+    upgrade.ways = ways_of_rolling(cluster, progress, upgrade.reason);
     return upgrade;
   }
   const auto lock = lock_in_the_way(cluster);
@@ -74,12 +130,11 @@ std::optional<status::Upgrade> rehearsal_facts(const api::Cluster& cluster) {
   if (stopped && rehearsal && !api::overrides_rehearsal(cluster)) {
     upgrade.state = State::Failed;
     upgrade.reason = upgrade.degraded_reason = rehearsal->reason;
-    upgrade.message = fmt::format(
-        "The rehearsal of the upgrade from {} to {} failed, and no server has changed: {} {}",
-        rehearsal->from_version,
-        rehearsal->target_version,
-        rehearsal->message,
-        api::ways_out_of(*rehearsal));
+    upgrade.message =
+        with_cause(fmt::format("The rehearsal of {} failed, and no server has changed: ",
+                               rehearsal->target_version),
+                   rehearsal->message);
+    upgrade.ways = ways_of_rehearsal(cluster, *rehearsal);
   } else {
     upgrade.state = State::Running;
     upgrade.reason = "Rehearsing";
@@ -134,15 +189,14 @@ status::Upgrade upgrade_facts(const api::Cluster& cluster,
     why = fmt::format(
         "the cluster {}.{}{}", blocker->what, blocker->advice.empty() ? "" : " ", blocker->advice);
     upgrade.refusal = blocker->refused ? blocker->reason : Reason();
+    if (blocker->state == api::State::TwoServers) {
+      upgrade.ways = {{api::Remedy::EditSpec, "spec.replicas", "3"}};
+    }
   }
   upgrade.state = State::Waiting;
-  upgrade.message = fmt::format(
-      "spec asks for version {} ({}), the servers run {} ({}). The upgrade has not begun: {}",
-      wanted.version,
-      wanted.image,
-      running->version,
-      running->image,
-      why);
+  upgrade.message = fmt::format("The upgrade to {} has not begun: {}",
+                                wanted.version == running->version ? wanted.image : wanted.version,
+                                why);
   return upgrade;
 }
 

@@ -194,7 +194,7 @@ CORO_TEST_F(CodecTest, ARequestThatAwaitsAnApprovalIsNeitherDoneNorRead) {
 CORO_TEST_F(CodecTest, ErrorsCarryOpenBaosTextOnOneLineAndBounded) {
   transport.answer(400, "{\"errors\":[\"1 error occurred:\\n\\t* no\\n\",\"second\"]}");
   const auto two = co_await client.promote(at, token, "c-1");
-  EXPECT_EQ(two.error().message, "OpenBao answered 400: 1 error occurred:  * no ; second");
+  EXPECT_EQ(two.error().message, "OpenBao answered 400: no; second");
   transport.answer(500, "{\"errors\":[\"" + std::string(5000, 'x') + "\"]}");
   const auto much = co_await client.promote(at, token, "c-1");
   EXPECT_LT(much.error().message.size(), 500U);

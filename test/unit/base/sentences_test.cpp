@@ -45,5 +45,14 @@ TEST(Sentences, LeaveACommandAsItIsTyped) {
   EXPECT_EQ(sentences({"The way back: helm uninstall a"}), "The way back: helm uninstall a");
 }
 
+TEST(Sentences, AnAbridgedTextKeepsItsFirstSentencesOrWords) {
+  EXPECT_EQ(abridged("One. Two. Three.", 16), "One. Two. Three.");
+  EXPECT_EQ(abridged("One. Two. Three.", 9), "One. Two.");
+  EXPECT_EQ(abridged("One. Two. Three.", 8), "One.");
+  EXPECT_EQ(abridged("one two three", 10), "one two...");
+  EXPECT_EQ(abridged("ääää", 6), "ä...");
+  EXPECT_EQ(abridged("one two", 2), "");
+}
+
 }  // namespace sentences_test
 }  // namespace baokeeper

@@ -60,7 +60,7 @@ TEST(Reachability, ALoadBalancerNeedsAddressesThatAreAdmitted) {
   EXPECT_EQ(shut_out("}, network: {trustedIngressPeers: [{ipBlock: {cidr: 10.0.0.0/8}}]}"), "");
   EXPECT_EQ(shut_out("}, network: {policy: Disabled}"), "");
   const std::string ranges = ", loadBalancerSourceRanges: [198.51.100.0/24]";
-  EXPECT_THAT(shut_out(ranges + "}"), HasSubstr("with the address of a node"));
+  EXPECT_THAT(shut_out(ranges + "}"), HasSubstr("with a node's address"));
   EXPECT_EQ(shut_out(ranges + ", externalTrafficPolicy: Local}"), "");
 }
 

@@ -1,5 +1,5 @@
 // What status says of a blue-green upgrade, for each state that its record can be in; and that
-// every sentence which leaves something to a person has the command and the page.
+// whatever leaves something to a person has ways out.
 #include "../../../src/workload/report/blue_green_facts.hpp"
 
 #include "../../../src/workload/report/upgrade_facts.hpp"
@@ -10,6 +10,8 @@ namespace baokeeper::workload {
 namespace blue_green_facts_test {
 
 using State = status::Upgrade::State;
+using api::Remedy;
+using Actions = std::vector<Remedy>;
 
 status::Upgrade facts(const std::string& more, const std::string& spec = R"("version": "2.7.2")") {
   const std::string text =
@@ -32,6 +34,14 @@ bool says(const status::Upgrade& one, std::string_view words) {
   return one.message.find(words) != std::string::npos;
 }
 
+Actions actions(const status::Upgrade& one) {
+  Actions all;
+  for (const api::WayOut& way : one.ways) {
+    all.push_back(way.action);
+  }
+  return all;
+}
+
 TEST(BlueGreenFacts, NothingToSayWithoutAnUpgrade) {
   EXPECT_EQ(facts(R"("blueGreen": {"phase": "Idle", "blueRevision": "0123456789abcdef"})").state,
             State::None);
@@ -43,7 +53,7 @@ TEST(BlueGreenFacts, UnderWayItSaysWhetherThereIsAWayBack) {
   EXPECT_EQ(open.reason, "");
   EXPECT_EQ(open.degraded_reason, "");
   EXPECT_TRUE(says(open, "from 2.6.2 to 2.7.2")) << open.message;
-  EXPECT_TRUE(says(open, R"("requests":{"rollback":)")) << open.message;
+  EXPECT_TRUE(says(open, "can still be rolled back")) << open.message;
   const auto closed = facts(upgrade("Cleanup", R"(, "wayBack": "Closed")"));
   EXPECT_TRUE(says(closed, "cannot be rolled back")) << closed.message;
   EXPECT_FALSE(says(closed, "rollback")) << closed.message;
@@ -53,11 +63,7 @@ TEST(BlueGreenFacts, APersonWhoHasToPromoteIsTold) {
   const auto waits = facts(upgrade("Syncing", R"(, "waitingReason": "AwaitingPromotion")"));
   EXPECT_EQ(waits.state, State::Running);
   EXPECT_EQ(waits.reason, "AwaitingPromotion");
-  EXPECT_TRUE(says(waits,
-                   R"(kubectl -n ns patch openbaocluster c --type merge -p )"
-                   R"('{"spec":{"upgrade":{"requests":{"promote":"'$(date +%s)'"}}}}')"))
-      << waits.message;
-  EXPECT_TRUE(says(waits, "docs/recovery/promotion-waits.md")) << waits.message;
+  EXPECT_EQ(actions(waits), (Actions{Remedy::Promote, Remedy::Rollback}));
 }
 
 TEST(BlueGreenFacts, WhileAPersonHasTheWordNobodyIsInTheWay) {
@@ -82,19 +88,23 @@ TEST(BlueGreenFacts, PausedAndGoingBack) {
   EXPECT_TRUE(says(back, "(GreenNotReady): Not done in 10 min.")) << back.message;
 }
 
-TEST(BlueGreenFacts, WhereItStandsThereAreTwoWaysAndAPage) {
+TEST(BlueGreenFacts, WhereItStandsThereAreTwoWays) {
   const auto stands = facts(
       upgrade("Promoting",
               R"(, "failure": {"reason": "PromotionFailed", "message": "Job promote failed."})"));
   EXPECT_EQ(stands.state, State::Failed);
   EXPECT_EQ(stands.reason, "PromotionFailed");
   EXPECT_EQ(stands.degraded_reason, "PromotionFailed");
-  for (const auto* words : {"Job promote failed.",
-                            R"("requests":{"retry":)",
-                            R"("requests":{"rollback":)",
-                            "docs/recovery/votes-not-moved.md"}) {
-    EXPECT_TRUE(says(stands, words)) << words << ": " << stands.message;
-  }
+  EXPECT_EQ(stands.message, "The upgrade to 2.7.2 has stopped: Job promote failed.");
+  EXPECT_EQ(actions(stands), (Actions{Remedy::Retry, Remedy::Rollback}));
+}
+
+TEST(BlueGreenFacts, WithoutALoginNoRollbackIsOffered) {
+  const std::string status =
+      upgrade("Promoting", R"(, "failure": {"reason": "ExecutorLoginRefused"})");
+  EXPECT_EQ(actions(facts(status)), (Actions{Remedy::CreateLogin, Remedy::Retry}));
+  EXPECT_EQ(actions(facts(status, R"("version": "2.7.2", "upgrade": {"jwtAuthRole": "mine"})")),
+            Actions{Remedy::Retry});
 }
 
 TEST(BlueGreenFacts, WithoutAWayBackItGoesOnAndSaysWhatIsWrong) {
@@ -104,8 +114,8 @@ TEST(BlueGreenFacts, WithoutAWayBackItGoesOnAndSaysWhatIsWrong) {
               R"( "failure": {"reason": "CleanupFailed", "message": "Not done in 15 min."})"));
   EXPECT_EQ(late.state, State::Running);
   EXPECT_EQ(late.degraded_reason, "CleanupFailed");
-  EXPECT_TRUE(says(late, "goes on as soon as it can")) << late.message;
-  EXPECT_FALSE(says(late, "rollback")) << late.message;
+  EXPECT_TRUE(says(late, "no way back: Not done in 15 min.")) << late.message;
+  EXPECT_EQ(actions(late), Actions{Remedy::Retry});
 }
 
 TEST(BlueGreenFacts, ATargetThatWasTakenBackStaysNamedWhileSpecAsksForIt) {
@@ -115,9 +125,14 @@ TEST(BlueGreenFacts, ATargetThatWasTakenBackStaysNamedWhileSpecAsksForIt) {
   const auto back = facts(failed);
   EXPECT_EQ(back.state, State::Failed);
   EXPECT_EQ(back.reason, "GreenPodBroken");
-  EXPECT_TRUE(says(back, "c-x-1 cannot start.") && says(back, R"("requests":{"retry":)"))
-      << back.message;
-  EXPECT_TRUE(says(back, "docs/recovery/green-does-not-start.md")) << back.message;
+  EXPECT_TRUE(says(back, "c-x-1 cannot start.")) << back.message;
+  ASSERT_EQ(actions(back), (Actions{Remedy::Retry, Remedy::EditSpec}));
+  EXPECT_EQ(back.ways[1].subject, "spec.version");
+  EXPECT_EQ(back.ways[1].value, R"("2.6.2")");
+  const auto own_image =
+      facts(failed, R"("version": "2.7.2", "image": "openbao:2.7.2")").ways.at(1);
+  EXPECT_EQ(own_image.subject, "spec");
+  EXPECT_EQ(own_image.value, R"({"version":"2.6.2","image":"openbao:2.6.2"})");
   EXPECT_EQ(facts(failed, R"("version": "2.6.2")").state, State::None);
 }
 
@@ -129,7 +144,7 @@ TEST(BlueGreenFacts, WhatAPersonTookBackIsNoTrouble) {
   EXPECT_EQ(back.degraded_reason, "");
 }
 
-TEST(BlueGreenFacts, BrokenGlassHasTheCommandWithItsNonce) {
+TEST(BlueGreenFacts, BrokenGlassIsAcknowledged) {
   const auto broken =
       facts(upgrade("RollingBack") +
             R"(, "breakGlass": {"active": true, "reason": "RollbackConsensusRepairFailed",)"
@@ -137,11 +152,8 @@ TEST(BlueGreenFacts, BrokenGlassHasTheCommandWithItsNonce) {
   EXPECT_EQ(broken.state, State::Failed);
   EXPECT_EQ(broken.reason, "RollbackConsensusRepairFailed");
   EXPECT_EQ(broken.degraded_reason, "BreakGlassRequired");
-  EXPECT_TRUE(says(broken,
-                   R"(kubectl -n ns patch openbaocluster c --type merge -p )"
-                   R"('{"spec":{"breakGlassAck":"0123abcd"}}')"))
-      << broken.message;
-  EXPECT_TRUE(says(broken, "docs/recovery/rollback-consensus-repair-failed.md")) << broken.message;
+  EXPECT_TRUE(says(broken, "Job repair failed.")) << broken.message;
+  EXPECT_EQ(actions(broken), Actions{Remedy::Acknowledge});
 }
 
 TEST(BlueGreenFacts, APhaseOfAnotherOperatorIsLeftAlone) {

@@ -104,5 +104,54 @@ TEST(UpgradeFacts, UnderWayPausedAndStopped) {
   EXPECT_NE(failed.message.find("c-2 does not start."), std::string::npos);
 }
 
+/// An upgrade from 2.6.2 to `target` that has stopped, while spec asks for `wanted`.
+status::Upgrade stopped(const std::string& wanted,
+                        const std::string& target,
+                        const std::string& more) {
+  return facts(R"({"version": ")" + wanted + R"("})",
+               status_with(R"("upgrade": {"fromVersion": "2.6.2", "targetVersion": ")" + target +
+                           R"(", )" + more + "}"));
+}
+
+TEST(UpgradeFacts, AStopOffersOnlyWhatCanHelp) {
+  using api::Remedy;
+  const std::string late = R"("failure": {"reason": "PodNotReady"})";
+  const auto open = stopped("2.7.2", "2.7.2", late).ways;
+  ASSERT_EQ(open.size(), 2U);
+  EXPECT_EQ(open[0].action, Remedy::Retry);
+  EXPECT_EQ(open[1].action, Remedy::Rollback);
+  EXPECT_EQ(stopped("2.7.2", "2.7.2", late + R"(, "wayBack": "Closed")").ways,
+            std::vector{open[0]});
+  EXPECT_EQ(
+      stopped(
+          "2.7.2",
+          "2.7.2",
+          R"("failure": {"reason": "ClusterNotReady"}, "checks": [{"name": "PodsReady", "verdict": "Refused"}])")
+          .ways.at(0)
+          .action,
+      Remedy::Wait);
+}
+
+TEST(UpgradeFacts, WhereOnlyAnotherVersionHelpsTheWayNamesIt) {
+  const auto version = [](const status::Upgrade& upgrade) {
+    EXPECT_EQ(upgrade.ways.size(), 1U);
+    EXPECT_EQ(upgrade.ways.at(0).subject, "spec.version");
+    return upgrade.ways.at(0).value;
+  };
+  const std::string refused = R"("wayBack": "Closed", "failure": {"reason": "RevertRefused"})";
+  EXPECT_EQ(version(stopped("2.6.1", "2.6.1", R"("failure": {"reason": "DowngradeBlocked"})")),
+            R"("2.6.2")");
+  EXPECT_EQ(version(stopped("2.6.2", "2.7.2", refused)), R"("2.7.2")");
+  EXPECT_EQ(version(stopped("2.6.2", "2.6.2", refused)), "") << "status does not know who has led";
+}
+
+TEST(UpgradeFacts, ALongCauseIsCut) {
+  const auto upgrade = stopped("2.7.2",
+                               "2.7.2",
+                               R"("failure": {"reason": "PodNotReady", "message": "c-2 ends. )" +
+                                   std::string(900, 'x') + R"("})");
+  EXPECT_EQ(upgrade.message, "The upgrade to 2.7.2 has stopped: c-2 ends.");
+}
+
 }  // namespace upgrade_facts_test
 }  // namespace baokeeper::workload

@@ -58,9 +58,6 @@ struct RehearsalStatus {
 void describe(MemberTable& table, RehearsalStatus& status);
 std::optional<RehearsalStatus> rehearsal_status(const Cluster& cluster);
 
-/// What a person can do about a rehearsal that has stopped an upgrade, in sentences.
-std::string ways_out_of(const RehearsalStatus& failed);
-
 bool rehearses_upgrades(const Cluster& cluster);
 bool overrides_rehearsal(const Cluster& cluster);
 /// spec.upgrade.requests.retry, in the form in which status keeps requests.

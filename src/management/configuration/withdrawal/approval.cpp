@@ -26,9 +26,8 @@ std::string approving_command(const Comparison& run, std::string_view what) {
 std::map<Place, Outcome> hold_whole_object(const Comparison& run) {
   const Outcome waits =
       told("DeletionNeedsApproval",
-           "The object is being deleted. That would also delete its items that grant access, and "
-           "revoke their tokens. To keep them, declare them in another configuration, or set their "
-           "deletionPolicy to Retain. To approve: {}",
+           "Deleting this object also deletes its items that grant access, and revokes their "
+           "tokens. To keep them, set their deletionPolicy to Retain. To approve: {}",
            approving_command(run, run.name));
   std::map<Place, Outcome> held;
   for (const Line& line : run.left) {

@@ -117,8 +117,7 @@ RoomView decide_room(const NamespaceDemand& demand,
                      const std::vector<Object>& quotas,
                      const std::optional<NodeSupply>& nodes) {
   const PodDemand& servers = demand.pods.front();
-  const std::string beside =
-      fmt::format("{} servers of Green do not fit beside those that run: ", servers.count);
+  const std::string beside = fmt::format("{} new servers do not fit: ", servers.count);
   if (const std::string lacking = quotas_trouble(demand, quotas); !lacking.empty()) {
     return {false, beside + lacking + " Raise it, or make room in the namespace."};
   }
@@ -137,8 +136,7 @@ RoomView decide_room(const NamespaceDemand& demand,
   }
   return {false,
           beside + lacking +
-              " Add a node or make room on one. Where nodes are added on demand: "
-              "spec.upgrade.skipChecks: [RoomForGreen]."};
+              " Add a node, or with an autoscaler add RoomForGreen to spec.upgrade.skipChecks."};
 }
 
 }  // namespace baokeeper::operations::blue_green

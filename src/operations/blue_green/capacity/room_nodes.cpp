@@ -266,9 +266,8 @@ std::string nodes_trouble(std::span<const Object> nodes,
   }
   each.erase("pods");
   return fmt::format(
-      "the nodes have room for {} of {} more servers, each of which asks for {}: {} of {} nodes "
-      "take none (cordoned, tainted or not selected), and the most that one of the others has "
-      "left is {}, and {} places for pods.{}",
+      "the nodes have room for {} of {} more servers of {}: {} of {} nodes take none, and the best "
+      "other one has {} and {} places for pods left.{}",
       room,
       pods.count,
       shown(each),

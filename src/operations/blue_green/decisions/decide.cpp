@@ -183,9 +183,8 @@ Step decide_active(const Record& record, const Observation& seen) {
 
 Step awaiting_promotion(const BlueGreenStatus& status) {
   return wait("AwaitingPromotion",
-              fmt::format("The servers of {} have all data and wait for your decision. Set "
-                          "spec.upgrade.requests.promote to a new value to go on, or "
-                          "requests.rollback to remove them. Backups run meanwhile.",
+              fmt::format("The servers of {} have all data. Set spec.upgrade.requests.promote to a "
+                          "new value to go on, or requests.rollback to remove them.",
                           status.green.version));
 }
 

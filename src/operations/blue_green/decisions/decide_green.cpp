@@ -62,7 +62,7 @@ std::optional<Trouble> hopeless(const Mesh& mesh, const Observation& seen) {
   if (seen.green.stateful_set && !seen.green.stateful_set->ours) {
     return Trouble{
         "GreenNameTaken",
-        "A StatefulSet with the name that Green needs exists, and is not this cluster's.",
+        "A StatefulSet with the name that the new servers need exists, and is not this cluster's.",
         -1};
   }
   if (auto trouble = mesh.broken(Side::Green)) {

@@ -92,11 +92,11 @@ std::optional<Step> decide_hook(const Record& record, const Observation& seen) {
     case HookStage::Unknown:
       break;
   }
-  return fail("ValidationHookUnknown",
-              fmt::format("The operator cannot tell whether the pre-promotion hook, Job {}, ran, "
-                          "so it does not run it again. Set spec.upgrade.requests.retry to a new "
-                          "value to run it again, or requests.rollback to roll the upgrade back.",
-                          status.hook->job));
+  return fail(
+      "ValidationHookUnknown",
+      fmt::format(
+          "It is not known whether the pre-promotion hook, Job {}, has run. A retry runs it again.",
+          status.hook->job));
 }
 
 }  // namespace baokeeper::operations::blue_green

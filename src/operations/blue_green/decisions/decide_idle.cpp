@@ -159,12 +159,8 @@ Step decide_idle(const Record& record, const Observation& seen) {
             failed->reason, record.blue_green->checks, blue, seen, seen.wish.replicas)) {
       return note(Note::Retry, *why);
     }
-    return wait(
-        failed->reason,
-        fmt::format(
-            "{} failed before: {} To try it again, set spec.upgrade.requests.retry to a new value.",
-            failed->version,
-            as_sentence(failed->message)));
+    return wait(failed->reason,
+                fmt::format("{} failed before: {}", failed->version, as_sentence(failed->message)));
   }
   return begin(record, seen, seen.blocker);
 }

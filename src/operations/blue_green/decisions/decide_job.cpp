@@ -22,6 +22,12 @@ Step job_failed(std::string message, bool permanent) {
   return step;
 }
 
+/// Why the last Job failed, short enough for the sentences around it.
+std::string job_error(const BlueGreenStatus& status) {
+  constexpr std::size_t kLongest = 160;
+  return abridged(as_sentence(status.waiting_for), kLongest);
+}
+
 /// The attempt has failed, once its Job is known to be gone.
 Step stop_job(const PhaseRow& row, std::string message) {
   Step step = act(Act::DeleteJob, std::move(message));
@@ -32,18 +38,16 @@ Step stop_job(const PhaseRow& row, std::string message) {
 /// The way back needs the same rights, and would end in break glass: everything stands as it is.
 Step stand_without_rights(const BlueGreenStatus& status, const Observation& seen) {
   return fail(kRightsMissing,
-              fmt::format("{} A rollback needs the same right, so nothing is rolled back. Grant "
-                          "it, then set spec.upgrade.requests.retry to a new value: {}",
-                          as_sentence(status.waiting_for),
-                          grant_rights(seen.wish.executor_role)));
+              fmt::format("Role {} lacks a right that the upgrade and its rollback need. {}",
+                          seen.wish.executor_role,
+                          job_error(status)));
 }
 
 Step stand_without_login(const BlueGreenStatus& status, const Observation& seen) {
   return fail(kLoginRefused,
-              fmt::format("{} A rollback needs the same login, so nothing is rolled back. {} Then "
-                          "set spec.upgrade.requests.retry to a new value.",
-                          as_sentence(status.waiting_for),
-                          mend_login(seen)));
+              fmt::format("OpenBao refuses role {}, which the upgrade and its rollback need. {}",
+                          seen.wish.executor_role,
+                          job_error(status)));
 }
 
 /// Both colours as promotion needs them: what is demoted next is sound, and what is promoted too.
@@ -240,7 +244,7 @@ Step begin_job(const Record& record, const Observation& seen) {
                                  status.job_failures == 1
                                      ? std::string("once")
                                      : fmt::format("{} times, the last time", status.job_failures),
-                                 as_sentence(status.waiting_for)));
+                                 job_error(status)));
   }
   if (const auto trouble = job_trouble(record, seen)) {
     return before_job(status, seen, *trouble);

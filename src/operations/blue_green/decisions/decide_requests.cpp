@@ -26,18 +26,17 @@ std::string what_is_left(const BlueGreenStatus& status) {
     return "The replacement cannot be rolled back, because the old servers have begun to leave. "
            "Let it end, and then edit spec.storage again.";
   }
-  const std::string begun =
-      status.removing == Side::Blue || !is_one_way(status)
-          ? std::string("the servers of Blue have begun to leave")
-          : fmt::format("a server of {} has led, and none of {} can lead on that data any more",
-                        status.green.version,
-                        status.blue.version);
+  const std::string begun = status.removing == Side::Blue || !is_one_way(status)
+                                ? std::string("the servers of Blue have begun to leave")
+                                : fmt::format("a server of {} has led, and {} cannot use that data",
+                                              status.green.version,
+                                              status.blue.version);
   const std::string snapshot = status.snapshot && status.snapshot->completed_at
                                    ? fmt::format("restore snapshot {}", status.snapshot->key)
                                    : std::string("restore the last backup from before the upgrade");
   return fmt::format(
-      "The upgrade cannot be rolled back: {}. Let it go on, or {} into a new cluster of {} with an "
-      "OpenBaoRestore, which loses every write since then.",
+      "The upgrade cannot be rolled back: {}. Let it go on, or {} into a new cluster of {}, which "
+      "loses every write since.",
       begun,
       snapshot,
       status.blue.version);

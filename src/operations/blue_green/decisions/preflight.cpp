@@ -28,9 +28,8 @@ Finding check_pair(const Record& record, const Observation&) {
   }
   const bool offered = upgrade::can_forward(status.green.version, status.blue.version);
   return {Refused,
-          fmt::format("Servers of {} cannot hand requests on to a leader of {}, and a blue-green "
-                      "upgrade would leave them beside it. Set spec.upgrade.strategy to "
-                      "RollingUpdate{}.",
+          fmt::format("Servers of {} cannot forward requests to a leader of {}. Set "
+                      "spec.upgrade.strategy to RollingUpdate{}.",
                       status.blue.version,
                       status.green.version,
                       offered ? "" : ", and spec.version to 2.7.2")};
@@ -41,8 +40,8 @@ Finding check_jobs(const Record&, const Observation& seen) {
     return {};
   }
   return {Refused,
-          "Jobs move the votes, and have no JWT role to log in with: run kubectl baokeeper "
-          "create-login, or set spec.upgrade.jwtAuthRole."};
+          "The upgrade's Jobs have no JWT role to log in with. Create the operator's login, or set "
+          "spec.upgrade.jwtAuthRole."};
 }
 
 Finding check_settled(const Record&, const Observation& seen) {
@@ -73,7 +72,7 @@ Finding check_names(const Record& record, const Observation& seen) {
   }
   if (!seen.green.claims.empty()) {
     return {Refused,
-            fmt::format("Volume data-{}-{} exists already, and Green never starts on old data. "
+            fmt::format("PVC data-{}-{} exists already, and a new server needs an empty one. "
                         "Delete it if nobody needs it.",
                         name,
                         seen.green.claims.begin()->first)};

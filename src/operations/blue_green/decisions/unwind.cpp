@@ -73,10 +73,7 @@ Step unwind(const Record& record, const Observation& seen, Reason reason, std::s
     return take_back(BlueGreenPhase::RollbackCleanup, std::move(reason), std::move(message));
   }
   if (is_closed(status, seen)) {
-    return fail(std::move(reason),
-                message +
-                    " It cannot be rolled back from here. To try again, set "
-                    "spec.upgrade.requests.retry to a new value.");
+    return fail(std::move(reason), std::move(message));
   }
   return take_back(BlueGreenPhase::RollingBack, std::move(reason), std::move(message));
 }
@@ -98,11 +95,7 @@ Step unwind_if(bool allowed,
   if (const auto first = clear_away(*record.blue_green)) {
     return *first;
   }
-  return fail(std::move(reason),
-              message +
-                  " spec.upgrade.blueGreen.autoRollback is off, so you decide: set "
-                  "spec.upgrade.requests.retry to a new value to try again, or requests.rollback "
-                  "to roll back.");
+  return fail(std::move(reason), message + " autoRollback is off.");
 }
 
 }  // namespace baokeeper::operations::blue_green

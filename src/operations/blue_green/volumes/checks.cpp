@@ -30,10 +30,8 @@ phased::Finding check_request(const Record& record, const Observation& seen) {
   }
   if (!seen.wish.volumes.may_delete_claim) {
     return {kRefused,
-            fmt::format("PVC data-{} would be deleted, because the new one needs its name, and "
-                        "spec.deletionPolicy is Retain. Set spec.storage.replace.deletePVC to "
-                        "true, or remove spec.storage.replace.server: then all servers get new "
-                        "volumes, and the old PVCs stay. Either needs a new value of request.",
+            fmt::format("The new PVC needs the name data-{}, but spec.deletionPolicy is Retain. "
+                        "Set spec.storage.replace.deletePVC to true, or replace all volumes.",
                         server)};
   }
   return {};

@@ -28,12 +28,12 @@ std::string success_message(const api::BlueGreenStatus& status,
           ? fmt::format("PVC {}-0 is", old)
           : fmt::format("PVCs {0}-0 to {0}-{1} are", old, status.blue.replicas - 1);
   const auto until = after.retired.back().delete_after;
-  return fmt::format(
-      "The servers of StatefulSet {} have new volumes and all data. The old {} kept {}.",
-      api::workload_name(seen.cluster, status.green.revision),
-      claims,
-      until ? "until " + format_rfc3339(*until)
-            : std::string("for you to delete, because spec.deletionPolicy is Retain"));
+  return fmt::format("StatefulSet {} has new volumes and all data. The old {} kept {}.",
+                     api::workload_name(seen.cluster, status.green.revision),
+                     claims,
+                     until
+                         ? "until " + format_rfc3339(*until)
+                         : std::string("for you to delete, because spec.deletionPolicy is Retain"));
 }
 
 bool asks_for_more(const api::Replacement& replacement, const Observation& seen) {

@@ -4,7 +4,6 @@
 #include "blue_green_cluster.hpp"
 
 #include "baokeeper/api/conditions.hpp"
-#include "baokeeper/api/recovery_pages.hpp"
 #include "baokeeper/api/supported.hpp"
 
 #include <fmt/format.h>
@@ -149,13 +148,12 @@ TEST(RecoveryPages, NameTheirReasonsWithACommandForEach) {
     EXPECT_NE(text.find("What you see"), std::string::npos) << page;
     EXPECT_NE(text.find("    kubectl -n NAMESPACE "), std::string::npos) << page;
   }
-  EXPECT_EQ(api::recovery_page(Reason::from_text("SomethingElse")), kPage);
 }
 
 TEST(RecoveryPages, OfBrokenGlassTellHowToGoOn) {
   for (const PhaseRow& row : phases()) {
     if (row.on_failure == OnFailure::BreakGlass) {
-      const std::string text = text_of(std::string(api::recovery_page(row.reason)));
+      const std::string text = text_of(std::string(row.reason.recovery_page()));
       EXPECT_NE(text.find(R"('{"spec":{"breakGlassAck":"'$NONCE'"}}')"), std::string::npos)
           << row.reason;
     }

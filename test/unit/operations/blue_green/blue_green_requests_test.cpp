@@ -38,7 +38,7 @@ TEST(Rollback, IsAnsweredWithWhatIsLeftPastThePointOfNoReturn) {
     const auto step = decide(record, seen);
     ASSERT_TRUE(is(step, Note::RefuseRollback)) << api::to_string(phase);
     EXPECT_NE(step.message.find("pre-upgrade.snap"), std::string::npos) << step.message;
-    EXPECT_NE(step.message.find("loses every write since then"), std::string::npos);
+    EXPECT_NE(step.message.find("loses every write since"), std::string::npos);
     record = after(record, step, seen);
     EXPECT_EQ(record.handled.rollback, "1");
     EXPECT_FALSE(is(decide(record, seen), Note::RefuseRollback)) << "once";

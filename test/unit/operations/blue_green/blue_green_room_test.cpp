@@ -72,7 +72,7 @@ TEST(RoomQuota, WithoutRoomIsNamedWithWhatItLacks) {
   EXPECT_FALSE(room.enough);
   EXPECT_EQ(
       room.message,
-      "3 servers of Green do not fit beside those that run: ResourceQuota team lacks "
+      "3 new servers do not fit: ResourceQuota team lacks "
       "requests.memory 1056Mi (3104Mi needed, 2Gi of 6Gi left). Raise it, or make room in the "
       "namespace.");
 }
@@ -233,11 +233,10 @@ TEST(RoomNodes, ThatAreFullAreNamedWithWhatIsLeft) {
                                {on("a", R"({"requests":{"cpu":"3400m","memory":"2Gi"}})")});
   EXPECT_FALSE(room.enough);
   EXPECT_EQ(room.message,
-            "3 servers of Green do not fit beside those that run: the nodes have room for 1 of 3 "
-            "more servers, each of which asks for cpu 500m, memory 1Gi: 1 of 2 nodes take none "
-            "(cordoned, tainted or not selected), and the most that one of the others has left is "
-            "cpu 600m, memory 6Gi, and 109 places for pods. Add a node or make room on one. Where "
-            "nodes are added on demand: spec.upgrade.skipChecks: [RoomForGreen].");
+            "3 new servers do not fit: the nodes have room for 1 of 3 "
+            "more servers of cpu 500m, memory 1Gi: 1 of 2 nodes take none, and the best other one "
+            "has cpu 600m, memory 6Gi and 109 places for pods left. Add a node, or with an "
+            "autoscaler add RoomForGreen to spec.upgrade.skipChecks.");
 }
 
 TEST(RoomNodes, AddUp) {

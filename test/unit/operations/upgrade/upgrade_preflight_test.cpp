@@ -212,15 +212,15 @@ const std::vector<Bent>& bent_clusters() {
        }},
       {"MountsSupported",
        Unknown,
-       "It is not known whether 2.7.2 still has everything that is mounted: 403 (scan).",
+       "It is not known whether 2.7.2 supports all mounts: 403 (scan).",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
          seen.mounts_trouble = "403 (scan)";
        }},
       {"MountsSupported",
        Unknown,
-       "if bao auth list shows no type kerberos, ldap, radius and bao secrets list no type ldap, "
-       "openldap, in any namespace, add MountsSupported to spec.upgrade.skipChecks.",
+       "if no mount has type kerberos, ldap, openldap, radius, add MountsSupported to "
+       "spec.upgrade.skipChecks.",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
          seen.mounts_withheld = true;
@@ -239,11 +239,11 @@ const std::vector<Bent>& bent_clusters() {
        }},
       {"PluginsMatch",
        Unknown,
-       "could not read the catalog",
+       "catalog could not be read",
        [](Record&, Observation& seen) { seen.registration = Registration::Begins; }},
       {"MountsSupported",
        Unknown,
-       "mounted: the operator cannot log in: no token.",
+       "mounts: the operator cannot log in: no token.",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
          seen.login = LoginView{false, "no token", true};
