@@ -116,7 +116,9 @@ class Rehearsal(Story):
         self.record(rehearsal_seconds=time.monotonic() - began)
         self.assertIn("auth/ldap/ does not answer any more", said)
         stalled = self.vault.wait_condition("Stalled", "RehearsalDiffers", "True")
-        self.assertIn("spec.upgrade.skipChecks", stalled["message"])
+        self.assertIn("auth/ldap/", stalled["message"])
+        ways = self.vault.status()["problems"][0]["waysOut"]
+        self.assertIn("spec.upgrade.skipChecks", [way.get("subject") for way in ways])
         self.assertIn("RehearsalFailed", [event["reason"] for event in self.vault.events()])
         self.assert_untouched()
 

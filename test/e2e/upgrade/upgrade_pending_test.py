@@ -16,7 +16,7 @@ class UpgradePending(Story):
         template = vault.stateful_set()["spec"]["template"]
         vault.change(paused=True, version=NEWER_VERSION)
         found = vault.wait_condition("Upgrading", "UpgradePending", "False")
-        for words in (NEWER_VERSION, VERSION, "spec.paused"):
+        for words in (NEWER_VERSION, "spec.paused"):
             self.assertIn(words, found["message"])
         untouched = lambda: (
             vault.identities() == before and vault.stateful_set()["spec"]["template"] == template

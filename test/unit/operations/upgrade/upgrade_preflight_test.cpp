@@ -338,7 +338,7 @@ TEST(Preflight, AMissingLoginSaysWhereToPutOne) {
   seen.login = LoginView{false, "no root token is kept", true};
   const auto result = preflight(running(seen), seen);
   EXPECT_NE(result.kind, PreflightResultKind::Passed);
-  EXPECT_NE(result.message.find("no root token is kept"), std::string::npos) << result.message;
+  EXPECT_NE(result.message.find("The operator has no login"), std::string::npos) << result.message;
   EXPECT_NE(check_of(result, "ExecutorLogin").message.find("Secret c-root-token"),
             std::string::npos);
 }

@@ -154,7 +154,7 @@ TEST_F(Snapshot, IsTriedThreeTimesAndThenTheUpgradeStops) {
   const Step step = decided();
   ASSERT_EQ(step.kind, StepKind::Fail);
   EXPECT_EQ(step.reason, "PreUpgradeBackupFailed");
-  EXPECT_THAT(step.message, HasSubstr("StoreFull: The store is full."));
+  EXPECT_THAT(step.message, HasSubstr("(StoreFull): The store is full."));
   EXPECT_THAT(step.message, HasSubstr("3 times"));
   take(step);
   EXPECT_FALSE(record.lock) << "at once, there is nothing to clean away";
