@@ -29,9 +29,8 @@ std::string way_past_mounts(const Checked& seen,
   }
   std::set<std::string_view> types(auth.begin(), auth.end());
   types.insert(secret.begin(), secret.end());
-  return fmt::format(
-      " Or, if no mount has type {}, add MountsSupported to spec.upgrade.skipChecks.",
-      fmt::join(types, ", "));
+  return fmt::format(" Or, if none has type {}, add MountsSupported to spec.upgrade.skipChecks.",
+                     fmt::join(types, ", "));
 }
 
 }  // namespace
@@ -64,7 +63,7 @@ Finding check_mounts(const Checked& seen) {
     const std::string why =
         no_login ? "the operator cannot log in: " + seen.login->error : seen.mounts_trouble;
     return {Unknown,
-            fmt::format("It is not known whether {} supports all mounts{}{}.{}",
+            fmt::format("Mounts cannot be checked for {}{}{}.{}",
                         seen.target_version,
                         why.empty() ? "" : ": ",
                         why,

@@ -212,14 +212,14 @@ const std::vector<Bent>& bent_clusters() {
        }},
       {"MountsSupported",
        Unknown,
-       "It is not known whether 2.7.2 supports all mounts: 403 (scan).",
+       "Mounts cannot be checked for 2.7.2: 403 (scan).",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
          seen.mounts_trouble = "403 (scan)";
        }},
       {"MountsSupported",
        Unknown,
-       "if no mount has type kerberos, ldap, openldap, radius, add MountsSupported to "
+       "if none has type kerberos, ldap, openldap, radius, add MountsSupported to "
        "spec.upgrade.skipChecks.",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
@@ -243,7 +243,7 @@ const std::vector<Bent>& bent_clusters() {
        [](Record&, Observation& seen) { seen.registration = Registration::Begins; }},
       {"MountsSupported",
        Unknown,
-       "mounts: the operator cannot log in: no token.",
+       "2.7.2: the operator cannot log in: no token.",
        [](Record&, Observation& seen) {
          seen.mounts.reset();
          seen.login = LoginView{false, "no token", true};
