@@ -247,7 +247,7 @@ CORO_TEST_F(RestoreJob, ThatIsNotAllowedToIsRefused) {
   co_await end();
 }
 
-CORO_TEST_F(RestoreJob, OfAnotherSealIsRefusedWithTheServersWords) {
+CORO_TEST_F(RestoreJob, OfAnotherSealIsRefusedWithoutTheServersAdviceToForceIt) {
   co_await begin();
   for (int number = 0; number < 3; ++number) {
     server(number).spec.seal_key = "another key";
@@ -256,7 +256,7 @@ CORO_TEST_F(RestoreJob, OfAnotherSealIsRefusedWithTheServersWords) {
   EXPECT_EQ(report.failure, RestoreFailure::Refused);
   EXPECT_EQ(report.reason, "SealMismatch");
   EXPECT_NE(report.message.find("Do not force it"), std::string::npos) << report.message;
-  EXPECT_NE(report.message.find("autoseal key"), std::string::npos) << report.message;
+  EXPECT_EQ(report.message.find("snapshot-force"), std::string::npos) << report.message;
   EXPECT_TRUE(has_value("kv/after"));
   co_await end();
 }

@@ -251,7 +251,7 @@ class RestoreJob(JobContract):
         self.uid = self.kube.request(self.name, self.key)
         result = self.restore()
         self.assertEqual((result.error, result.submission), ("Refused", "refused"), result.said)
-        self.assertIn("autoseal key", result.report["message"])
+        self.assertIn("another seal key", result.report["message"])
         self.assertEqual(self.group.call("GET", "sys/health")[0], 200)
 
     def test_object_that_is_not_there(self):

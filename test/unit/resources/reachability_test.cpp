@@ -29,7 +29,7 @@ TEST(Reachability, TheRuleInTheMessageLetsTheServersThrough) {
     const std::string message = cut_off("", host, 8443);
     const auto begin = message.find("[{");
     ASSERT_NE(begin, std::string::npos) << host;
-    const std::string rules = message.substr(begin, message.find("}]. ") + 2 - begin);
+    const std::string rules = message.substr(begin, message.rfind("}].") + 2 - begin);
     EXPECT_EQ(cut_off("egressRules: " + rules, host, 8443), "") << rules;
   }
 }
