@@ -29,7 +29,7 @@ TEST(Reachability, TheRuleInTheMessageLetsTheServersThrough) {
     const std::string message = cut_off("", host, 8443);
     const auto begin = message.find("[{");
     ASSERT_NE(begin, std::string::npos) << host;
-    const std::string rules = message.substr(begin, message.find("}]. ") + 2 - begin);
+    const std::string rules = message.substr(begin, message.rfind("}].") + 2 - begin);
     EXPECT_EQ(cut_off("egressRules: " + rules, host, 8443), "") << rules;
   }
 }
@@ -60,7 +60,7 @@ TEST(Reachability, ALoadBalancerNeedsAddressesThatAreAdmitted) {
   EXPECT_EQ(shut_out("}, network: {trustedIngressPeers: [{ipBlock: {cidr: 10.0.0.0/8}}]}"), "");
   EXPECT_EQ(shut_out("}, network: {policy: Disabled}"), "");
   const std::string ranges = ", loadBalancerSourceRanges: [198.51.100.0/24]";
-  EXPECT_THAT(shut_out(ranges + "}"), HasSubstr("with the address of a node"));
+  EXPECT_THAT(shut_out(ranges + "}"), HasSubstr("with a node's address"));
   EXPECT_EQ(shut_out(ranges + ", externalTrafficPolicy: Local}"), "");
 }
 
