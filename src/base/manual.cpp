@@ -19,8 +19,14 @@ void publish_manual_at(std::string_view address) {
 
 std::string manual_page(std::string_view path) {
   const std::string& address = manual_address();
-  return address.empty() ? std::string(path) + " in Baokeeper's source"
-                         : address + "/v" BAOKEEPER_VERSION "/" + std::string(path);
+  if (!address.empty()) {
+    return address + "/v" BAOKEEPER_VERSION "/" + std::string(path);
+  }
+  std::string page(path.substr(path.starts_with("docs/") ? 5 : 0));
+  if (const auto suffix = page.find(".md"); suffix != std::string::npos) {
+    page.erase(suffix, 3);
+  }
+  return "\"kubectl baokeeper explain " + page + "\"";
 }
 
 }  // namespace baokeeper

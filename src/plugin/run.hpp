@@ -10,6 +10,7 @@ namespace baokeeper::plugin {
 
 int run_status(World& world, const Request& request);
 int run_doctor(World& world, const Request& request);
+int run_explain(World& world, const Request& request);
 int run_upgrade(World& world, const Request& request);
 int run_backup(World& world, const Request& request);
 int run_restore(World& world, const Request& request);

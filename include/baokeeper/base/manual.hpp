@@ -1,4 +1,4 @@
-// Where people read the manual. Messages name its pages by their files in Baokeeper's source until
+// Where people read the manual. Messages name its pages by the command that prints them, until
 // the program says at which address releases publish them (helm/baokeeper/Chart.yaml has it).
 #pragma once
 

@@ -19,8 +19,9 @@ const std::vector<Command>& commands() {
        kAllNamespaces | kOnlyJson,
        "[NAME]",
        "how clusters stand, and what to do next",
-       "Without NAME: one line for each cluster. With NAME: its servers, what goes on, backups, "
-       "certificate, warnings, and what you should do.",
+       "Without NAME: one line for each cluster. With NAME: its problems, the worst first, its "
+       "servers, "
+       "what goes on, backups, certificate, and what you should do.",
        "status vault",
        {{"watch", "", "show it again when something changes, until Ctrl-C", 'w'},
         {"wait", "", "stay until nothing goes on; the exit code says how it ended"},
@@ -33,6 +34,16 @@ const std::vector<Command>& commands() {
        "look for what is broken, from the operator to the backups",
        "Each finding says what to do. The exit code is 1 when something is broken.",
        "doctor",
+       {}},
+      {"explain",
+       run_explain,
+       kOffline,
+       "[REASON or PAGE]",
+       "what a reason means and what to do, or a page of the manual",
+       "It needs no Kubernetes and no network. REASON is a word such as QuorumLost from a "
+       "condition, an Event or status. PAGE is a page such as operations/backup, with #SECTION "
+       "if you want only that. Without either, it lists the pages.",
+       "explain QuorumLost",
        {}},
       {"upgrade",
        run_upgrade,

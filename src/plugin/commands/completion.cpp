@@ -1,5 +1,6 @@
 // Completion: kubectl asks a program kubectl_complete-baokeeper, which is this one under another
 // name; the shells' scripts ask it in the same way.
+#include "../explain/topics.hpp"
 #include "../kubectl/api_group.hpp"
 #include "../run.hpp"
 
@@ -85,6 +86,10 @@ std::string choices(Kubectl& kubectl, const std::vector<std::string>& words) {
     }
   } else if (command->name == "completion") {
     text = "bash\nzsh\nfish\n";
+  } else if (command->name == "explain") {
+    for (const auto topic : all_topics()) {
+      text += std::string(topic) + "\n";
+    }
   } else if (command->name == "access") {
     const bool has_verb = std::find(words.begin(), words.end() - 1, "test") != words.end() - 1;
     text = has_verb ? names_of_kind(kubectl, kube::kOpenBaoAccesses, words) : "test\n";

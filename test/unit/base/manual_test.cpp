@@ -6,8 +6,9 @@ namespace manual_test {
 
 using namespace baokeeper;
 
-TEST(Manual, APageIsAFileOfTheSourceUntilItIsPublished) {
-  EXPECT_EQ(manual_page("docs/takeover.md"), "docs/takeover.md in Baokeeper's source");
+TEST(Manual, APageIsACommandUntilItIsPublished) {
+  EXPECT_EQ(manual_page("docs/takeover.md#the-way-back"),
+            R"("kubectl baokeeper explain takeover#the-way-back")");
   publish_manual_at("https://docs.example.com/baokeeper/");
   EXPECT_EQ(manual_page("docs/takeover.md#the-way-back"),
             "https://docs.example.com/baokeeper/v" BAOKEEPER_VERSION
