@@ -4,11 +4,8 @@
 #include "view.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
-#include "baokeeper/api/activity/awaited_check.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <algorithm>
-#include <iterator>
 #include <utility>
 
 namespace baokeeper::plugin {
@@ -19,26 +16,8 @@ using kube::text_at;
 
 std::string text(std::string_view words) { return harmless(words); }
 
-/// The two ways to go on after a stop that a person can mend.
-std::string retry_words(std::string_view name, const std::string& flags) {
-  return "put right why it stopped, then: " + command_for("upgrade retry", name, flags);
-}
-
-/// What to do about a stop at the first checks that ends by itself; nothing for any other stop.
-std::optional<std::string> without_retry(const Reason& reason,
-                                         const std::vector<api::UpgradeCheck>& checks) {
-  const std::string check(api::awaited_check(reason, checks));
-  if (check.empty()) {
-    return std::nullopt;
-  }
-  return "get the servers healthy; the upgrade begins again by itself when check " + check +
-         " passes";
-}
-
 void set_failure(Operation& operation, const api::UpgradeFailure& failure) {
-  operation.stopped = true;
-  operation.reason = Reason::from_text(text(failure.reason));
-  operation.problem = text(failure.message);
+  operation.failure = Reason::from_text(printable(failure.reason));
   operation.since = time_text(failure.at);
 }
 
@@ -68,16 +47,6 @@ Operation rolling(const ClusterStatus& cluster, std::string_view name, const std
                          : "way back: " + back;
   if (upgrade.failure) {
     set_failure(made, *upgrade.failure);
-    if (made.reason == "RevertRefused") {
-      made.next = "there is no way back any more. Go on to " + target + ": " +
-                  command_for("upgrade", name, " " + target + flags);
-    } else if (made.reason.needs_other_version()) {
-      made.next = "stay with " + from + ": " + back + "\nor choose another version: " +
-                  command_for("upgrade", name, " VERSION" + flags);
-    } else {
-      made.next = without_retry(made.reason, upgrade.checks).value_or(retry_words(name, flags)) +
-                  (closed ? "" : "\nor go back: " + back);
-    }
   }
   return made;
 }
@@ -100,15 +69,8 @@ Operation blue_green(const ClusterStatus& cluster,
     made.how_back = open ? "way back: " + rollback
                          : "no way back: servers of the new version have led, so it can only go on";
   }
-  if (status.waiting_reason == "AwaitingPromotion") {
-    made.stopped = made.can_wait = true;
-    made.reason = "AwaitingPromotion";
-    made.problem = "The new servers are caught up and wait for your word.";
-    made.next = "let them take over: " + command_for("upgrade promote", name, flags) +
-                "\nor remove them: " + rollback;
-  } else if (status.failure) {
+  if (status.failure) {
     set_failure(made, *status.failure);
-    made.next = retry_words(name, flags) + (open && !back ? "\nor go back: " + rollback : "");
   }
   return made;
 }
@@ -123,18 +85,10 @@ Operation replacement(const Object& object,
   const auto name = text_at(object, {"metadata", "name"});
   const std::string back = last.requested ? command_for("replace", name, " --cancel" + flags)
                                           : "take the edit of spec.storage back";
-  const std::string next =
-      "remove the cause, then: " +
-      command_for("replace", name, (last.server.empty() ? "" : " " + text(last.server)) + flags) +
-      "\nor give up: " + back;
   Operation made{.kind = "replacement", .what = "of volumes"};
   if (!api::replaces_volumes(status)) {
     if (condition.reason == "ReplacementFailed") {
-      // The condition has the cause, and the way out that fits it.
-      made.stopped = true;
-      made.reason = "ReplacementFailed";
-      made.problem = text(condition.message);
-      made.next = "do what this says.";
+      made.failure = condition.reason;
     } else {
       made.waits_for = text(condition.message);
     }
@@ -151,7 +105,6 @@ Operation replacement(const Object& object,
   }
   if (status.failure) {
     set_failure(made, *status.failure);
-    made.next = next;
   }
   return made;
 }
@@ -174,71 +127,31 @@ Operation moving_in(const ClusterStatus& cluster, std::string_view name, const s
   const char* why =
       status.release_approved_at ? "old servers have left" : "the data has the new seal";
   made.how_back = open ? "way back: " + rollback : std::string("no way back: ") + why;
-  const auto reason = status.waiting_reason;
-  const std::string promote = command_for("upgrade promote", name, flags);
-  if (reason == "AwaitingPromotion" || reason == "AwaitingRelease") {
-    const bool first = reason == "AwaitingPromotion";
-    made.stopped = true;
-    made.reason = Reason::from_text(text(reason));
-    made.problem = first ? "The new servers have all data and wait for your word."
-                         : "The new servers lead. Let clients use them, then let the old ones go.";
-    made.next = (first ? "let them take over: " : "let the old servers go: ") + promote +
-                (open ? "\nor go back: " + rollback : std::string());
-  } else if (status.failure) {
+  if (status.failure) {
     set_failure(made, *status.failure);
-    const bool only_back =
-        made.reason == "MoveVolumeLost" ||
-        (made.reason == "VersionsDiffer" && status.phase != api::BlueGreenPhase::Preflight);
-    made.next = only_back ? "go back: " + rollback +
-                                "\nthen begin again: " + command_for("upgrade retry", name, flags)
-                          : "put right what the reason names; the move then goes on by itself" +
-                                (open ? "\nor go back: " + rollback : std::string());
   }
   return made;
 }
 
-Operation recovering(const api::RecoveryStatus& status,
-                     std::string_view name,
-                     const std::string& flags) {
+Operation recovering(const api::RecoveryStatus& status) {
   Operation made{.kind = "recovery",
                  .what = status.rejoin ? "as a standby" : "from a surviving volume"};
   made.step = api::to_string(status.phase);
   made.waits_for = text(status.waiting_for);
   made.since = time_text(status.phase_started_at);
-  if (!status.waiting_reason.empty()) {
-    made.stopped = true;
-    made.reason = Reason::from_text(text(status.waiting_reason));
-    made.problem = std::exchange(made.waits_for, {});
-    made.next = (made.reason == "AwaitingApproval" ? "see the volumes and choose: "
-                                                   : "remove the cause, and follow it: ") +
-                command_for("recover", name, flags);
-  }
   return made;
 }
 
 /// An upgrade that was taken back is over; the target is still what spec asks for.
-Operation taken_back(const ClusterStatus& cluster,
-                     std::string_view name,
-                     const std::string& flags) {
-  const api::FailedTarget& target = *cluster.blue_green.failed_target;
-  const std::string again =
-      without_retry(target.reason, cluster.blue_green.checks)
-          .value_or("try again: " + command_for("upgrade retry", name, flags));
+Operation taken_back(const api::FailedTarget& target) {
   return {.kind = "upgrade",
           .what = "to " + text(target.version) + " (taken back),",
           .since = time_text(target.at),
-          .stopped = true,
-          .reason = Reason::from_text(text(target.reason)),
-          .problem = text(target.message),
-          .next = again + "\nor stay: " +
-                  command_for("upgrade", name, " " + text(cluster.release.version) + flags),
-          .can_wait = true};
+          .failure = Reason::from_text(printable(target.reason))};
 }
 
 /// The rehearsal that runs, that an upgrade waits for, or that has stopped one.
-std::optional<Operation> rehearsal(const Object& cluster,
-                                   const ClusterStatus& status,
-                                   const std::string& flags) {
+std::optional<Operation> rehearsal(const Object& cluster, const ClusterStatus& status) {
   const auto parsed = api::parse_cluster(cluster);
   const auto& known = status.rehearsal;
   if (!parsed) {
@@ -257,25 +170,15 @@ std::optional<Operation> rehearsal(const Object& cluster,
     made.waits_for = text(known->waiting_for);
     made.since = time_text(known->phase_started_at);
   } else if (stopped && known && !api::overrides_rehearsal(*parsed)) {
-    const std::string& name = parsed->key.name;
     set_failure(made, {known->reason, known->message, known->completion_time.value_or(Time{})});
-    made.next = "no server has changed. Stay with " + from + ": " +
-                command_for("upgrade rollback", name, flags) + "\nor " + retry_words(name, flags) +
-                "\nor accept it: " + manual_page("docs/operations/rehearsal.md#it-stopped");
   }
   return made;
 }
 
-Operation broken_glass(const ClusterStatus& cluster,
-                       std::string_view name,
-                       const std::string& flags) {
-  const api::BreakGlass& glass = cluster.break_glass;
+Operation broken_glass(const api::BreakGlass& glass) {
   return {.kind = "upgrade",
           .since = time_text(glass.entered_at),
-          .stopped = true,
-          .reason = Reason::from_text(text(glass.reason)),
-          .problem = text(glass.message),
-          .next = "follow the steps that this shows: " + command_for("upgrade ack", name, flags)};
+          .failure = Reason::from_text(printable(glass.reason))};
 }
 
 Operation backup(const api::ActiveBackup& active) {
@@ -307,11 +210,11 @@ std::optional<Operation> registered(const Object& cluster) {
                    .since = text(text_at(status, {"startTime"}))};
 }
 
-/// Work during which every server may be ready. If it is in trouble, the warning says more.
+/// Work during which every server may be ready. If it is in trouble, the problem says more.
 bool carries_out_edit(const Object& cluster) {
   const auto reason = condition_of(cluster, "Reconciling").reason;
   return (reason == "SpecChanged" || reason == "ServersLeaving" || reason == "ChangingSeal") &&
-         !has_troubled_servers(cluster);
+         !server_trouble(cluster);
 }
 
 }  // namespace
@@ -326,23 +229,23 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   const ClusterStatus status = read_status(cluster);
   std::vector<Operation> found;
   if (status.recovery.phase != api::RecoveryPhase::Idle) {
-    found.push_back(recovering(status.recovery, name, flags));
+    found.push_back(recovering(status.recovery));
   } else if (holds(cluster, "Standby") && condition_of(cluster, "Standby").reason != "Following") {
     found.push_back(from_condition(condition_of(cluster, "Standby"), "standby"));
   } else if (is_active(status.move_in)) {
     found.push_back(moving_in(status, name, flags));
   } else if (status.break_glass.active) {
-    found.push_back(broken_glass(status, name, flags));
+    found.push_back(broken_glass(status.break_glass));
   } else if (api::replaces_volumes(status.blue_green)) {
     found.push_back(replacement(cluster, status, flags));
   } else if (status.in_blue_green()) {
     found.push_back(blue_green(status, name, flags));
   } else if (status.upgrade && status.upgrade->phase != api::UpgradePhase::Done) {
     found.push_back(rolling(status, name, flags));
-  } else if (auto rehearsed = rehearsal(cluster, status, flags)) {
+  } else if (auto rehearsed = rehearsal(cluster, status)) {
     found.push_back(std::move(*rehearsed));
   } else if (status.blue_green.failed_target) {
-    found.push_back(taken_back(status, name, flags));
+    found.push_back(taken_back(*status.blue_green.failed_target));
   } else if (auto other = status.upgrade ? std::nullopt : registered(cluster)) {
     found.push_back(std::move(*other));
   }
@@ -359,23 +262,18 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
   }
   const api::Condition upgrading = condition_of(cluster, "Upgrading");
   if (found.empty() && upgrading.reason == "UpgradePending") {
-    // The condition was False before the edit too, so its time is not that of the wait.
+    // The condition may have been False before the edit too, so its time is not that of the wait.
     found.push_back({.kind = "upgrade", .waits_for = text(upgrading.message)});
   }
   if (status.backup.active) {
     found.push_back(backup(*status.backup.active));
   }
-  if (holds(cluster, "Restoring")) {
-    const api::Condition restoring = condition_of(cluster, "Restoring");
-    auto made = from_condition(restoring, "restore");
-    if (restoring.reason != "InProgress") {
-      made.stopped = true;
-      made.reason = Reason::from_text(text(restoring.reason));
-      made.problem = std::exchange(made.waits_for, {});
-      made.next = "do what this says; " + manual_page("docs/recovery/restore-unknown.md") +
-                  " explains the choices.";
-    }
-    found.push_back(std::move(made));
+  if (const auto restoring = condition_of(cluster, "Restoring"); holds(cluster, "Restoring")) {
+    found.push_back(restoring.reason == "InProgress"
+                        ? from_condition(restoring, "restore")
+                        : Operation{.kind = "restore",
+                                    .since = text(restoring.last_transition_time),
+                                    .failure = Reason::from_text(printable(restoring.reason))});
   }
   if (holds(cluster, "Restarting")) {
     found.push_back(from_condition(condition_of(cluster, "Restarting"), "restart"));
@@ -384,23 +282,19 @@ std::vector<Operation> operations_of(const Object& cluster, const std::string& f
     found.push_back(
         {.kind = "waiting", .what = text(condition_of(cluster, "RequestsWaiting").message)});
   }
-  const auto observed = number_at(cluster, schema::kOpenBaoCluster.status.observedGeneration);
-  const bool seen = observed >= number_at(cluster, {"metadata", "generation"});
-  const bool is_new = observed <= 0;
-  if (!seen && found.empty() && !is_new) {
+  if (is_status_old(cluster)) {
     found.push_back(
         {.kind = "change", .waits_for = "The operator has not taken up the last edit yet."});
   }
   if (found.empty() && carries_out_edit(cluster)) {
     found.push_back(from_condition(condition_of(cluster, "Reconciling"), "change"));
   }
-  std::vector<Operation> sorted;
-  for (const bool stopped : {true, false}) {
-    std::copy_if(found.begin(), found.end(), std::back_inserter(sorted), [&](const Operation& one) {
-      return one.stopped == stopped;
-    });
+  const auto failed =
+      std::ranges::find_if(found, [](const Operation& one) { return !one.failure.empty(); });
+  if (failed != found.end()) {
+    std::rotate(found.begin(), failed, failed + 1);
   }
-  return sorted;
+  return found;
 }
 
 }  // namespace baokeeper::plugin

@@ -50,8 +50,16 @@ std::string obstacle(const Object& pod) {
                            : std::string(scheduled);
 }
 
+/// A server sets its own labels, so they stay as they were when it has ended.
+bool has_ended(const Object& pod) {
+  const Object& state = kube::object_at(server_container(pod), {"state"});
+  const auto phase = text_at(pod, {"status", "phase"});
+  return state.contains("terminated") || state.contains("waiting") || phase == "Failed" ||
+         phase == "Succeeded";
+}
+
 /// `is_silent`: other servers have answered, and this one has not.
-std::string state_of(const Object& pod, bool is_silent) {
+std::string state_of(const Object& pod, const Object* answer, bool is_silent) {
   if (const auto since = lost_since(pod)) {
     return "node " + std::string(text_at(pod, {"spec", "nodeName"})) + " has not responded since " +
            format_rfc3339(*since);
@@ -66,15 +74,23 @@ std::string state_of(const Object& pod, bool is_silent) {
   };
   std::string state = is_silent ? "does not answer, although its pod is Ready" : "ready";
   if (reports(kNotServingAnnotation)) {
-    state = is_ready(pod) ? "fails a check, and keeps its clients" : "fails a check";
+    state = is_ready(pod) ? "fails its health check, but still gets requests"
+                          : "fails its health check, and gets no requests";
   } else if (reports(kStaleCacheAnnotation)) {
-    state = "has an old cache, and restarts when the quorum can spare it";
+    state = "may answer with outdated data, and waits for a restart";
   } else if (!is_ready(pod)) {
     const auto why = obstacle(pod);
-    state = !why.empty()                                     ? why
-            : label_of(pod, api::kSealedLabel) == "true"     ? "sealed"
-            : text_at(pod, {"status", "phase"}) == "Running" ? "running, not ready"
-                                                             : "starting";
+    const bool is_sealed = answer != nullptr ? flag_at(*answer, {"sealed"})
+                                             : label_of(pod, api::kSealedLabel) == "true";
+    if (!why.empty()) {
+      state = why;
+    } else if (has_ended(pod)) {
+      state = "not running";
+    } else if (text_at(pod, {"status", "phase"}) != "Running") {
+      state = "starting";
+    } else {
+      state = is_silent ? "does not answer" : is_sealed ? "sealed" : "running, not ready";
+    }
   }
   const std::string_view report = kube::annotation_of(pod, kServerRestartedAnnotation);
   const int inside = restarts_in(report.substr(report.find(' ') + 1));
@@ -92,9 +108,10 @@ std::string state_of(const Object& pod, bool is_silent) {
 }
 
 std::string role_of(const Object& cluster, const Object& pod, const Object* answer) {
-  const bool active = answer != nullptr
-                          ? flag_at(*answer, {"is_self"})
-                          : label_of(pod, api::kActiveLabel) == "true" && !lost_since(pod);
+  const bool active =
+      answer != nullptr
+          ? flag_at(*answer, {"is_self"}) && !flag_at(*answer, {"sealed"})
+          : label_of(pod, api::kActiveLabel) == "true" && is_ready(pod) && !lost_since(pod);
   if (active && !kube::is_deleting(pod)) {
     return "leader";
   }
@@ -139,7 +156,7 @@ std::vector<Server> servers_of(const Object& cluster,
     server.role = is_silent && label_of(pod, api::kActiveLabel) == "true"
                       ? "-"
                       : role_of(cluster, pod, answer);
-    server.state = state_of(pod, is_silent);
+    server.state = state_of(pod, answer, is_silent);
     server.version =
         answer != nullptr ? text_at(*answer, {"version"}) : label_of(pod, api::kVersionLabel);
     server.version = server.version.empty() ? "-" : server.version;

@@ -1,10 +1,11 @@
 #include "view.hpp"
 
+#include "cluster_status.hpp"
 #include "output/text.hpp"
 
 #include "baokeeper/api/backup/retry.hpp"
+#include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/api/schema/paths.hpp"
-#include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/duration.hpp"
 
 #include <algorithm>
@@ -12,62 +13,25 @@
 namespace baokeeper::plugin {
 namespace {
 
+using api::ProblemClass;
 using kube::text_at;
 
-/// Conditions that tell of trouble while they are True. Others are good news or tell what goes on.
-constexpr std::string_view kTroubles[] = {"Degraded",
-                                          "Stalled",
-                                          "OpenBaoSealed",
-                                          "OperationLockBlocked",
-                                          "NodeSecurityCapabilityMismatch",
-                                          "EtcdEncryptionWarning",
-                                          "SecurityRisk"};
-
-Warning warning_of(const api::Condition& condition) {
-  return {condition.type,
-          condition.reason,
-          harmless(condition.message),
-          condition.last_transition_time};
-}
-
-std::vector<Warning> warnings_of(const Object& cluster) {
-  std::vector<Warning> found;
-  const auto add = [&found](Warning warning) {
-    const auto told = std::any_of(found.begin(), found.end(), [&](const Warning& other) {
-      return other.message == warning.message;
-    });
-    if (!told) {
-      found.push_back(std::move(warning));
-    }
-  };
-  for (const auto type : kTroubles) {
-    if (holds(cluster, type)) {
-      add(warning_of(condition_of(cluster, type)));
-    }
+/// An operator of an earlier release keeps no list, and has its advice in the message.
+std::vector<api::RankedProblem> problem_of_conditions(const Object& cluster) {
+  const bool degraded = holds(cluster, "Degraded");
+  const bool stalled = holds(cluster, "Stalled");
+  const api::Condition said = condition_of(cluster, degraded ? "Degraded" : "Ready");
+  if (said.reason.empty() || (!degraded && said.status != api::ConditionStatus::False)) {
+    return {};
   }
-  const api::Condition tls = condition_of(cluster, "TLSReady");
-  if (tls.status == api::ConditionStatus::False && tls.reason != "ProfileNotSet") {
-    add(warning_of(tls));
-  }
-  if (const auto kit = condition_of(cluster, api::condition::kRecoveryKitReady);
-      kit.status == api::ConditionStatus::False) {
-    add(warning_of(kit));
-  }
-  const auto inside = api::warnings_status(object_at(cluster, schema::kOpenBaoCluster.status));
-  for (const auto* list : {&inside.active, &inside.unchecked}) {
-    for (const api::Warning& warning : *list) {
-      add({std::string(api::condition::kWarnings),
-           warning.reason,
-           harmless(warning.message),
-           format_rfc3339(warning.since)});
-    }
-  }
-  if (has_older_servers(cluster)) {
-    Warning older = warning_of(condition_of(cluster, api::condition::kRestarting));
-    older.since.clear();  // the condition was False before, too
-    add(std::move(older));
-  }
-  return found;
+  const auto began = parse_rfc3339(said.last_transition_time);
+  return {{.reason = said.reason,
+           .problem_class = stalled    ? ProblemClass::StoppedOperation
+                            : degraded ? ProblemClass::ReducedRedundancy
+                                       : ProblemClass::Notice,
+           .since = began ? *began : Time{},
+           .message = said.message,
+           .needs_person = stalled}};
 }
 
 State state_of(const Object& cluster, const View& view) {
@@ -80,15 +44,20 @@ State state_of(const Object& cluster, const View& view) {
   if (array_at(cluster, schema::kOpenBaoCluster.status.conditions).empty()) {
     return State::Unknown;
   }
+  if (std::ranges::count(view.problems, ProblemClass::Outage, &api::RankedProblem::problem_class) >
+      0) {
+    return State::Down;
+  }
   const bool wrong = holds(cluster, "Degraded") || holds(cluster, "Stalled");
   const bool begun = flag_at(cluster, schema::kOpenBaoCluster.status.initialized);
   const bool led = holds(cluster, "OpenBaoLeader") ||
                    condition_of(cluster, "OpenBaoLeader").reason == "LeaderNotAnswering";
   const bool serves = holds(cluster, "Available") || (begun && led);
-  if (!view.operations.empty() && view.operations.front().stopped) {
-    // The operator reports this only while an old server leads.
-    const bool old_ones_serve = !begun && view.operations.front().reason == "MoveVolumeLost";
-    return serves || old_ones_serve ? State::NeedsYou : State::Down;
+  const bool waits = std::ranges::any_of(view.problems, waits_for_person) ||
+                     (!view.operations.empty() && !view.operations.front().failure.empty());
+  // During a move the old servers serve.
+  if (waits && (serves || is_active(read_status(cluster).move_in))) {
+    return State::NeedsYou;
   }
   if (!serves) {
     return wrong || begun ? State::Down : State::Starting;
@@ -123,14 +92,49 @@ bool holds(const Object& object, std::string_view type) {
   return condition_of(object, type).status == api::ConditionStatus::True;
 }
 
-bool has_older_servers(const Object& cluster) {
-  return condition_of(cluster, api::condition::kRestarting).reason == "NewerTemplateWaits";
+std::vector<api::RankedProblem> problems_of(const Object& cluster) {
+  const bool has_list = !text_at(cluster, schema::kOpenBaoCluster.status.reason).empty();
+  auto problems = has_list
+                      ? api::ranked_problems(object_at(cluster, schema::kOpenBaoCluster.status))
+                      : problem_of_conditions(cluster);
+  for (api::RankedProblem& problem : problems) {
+    problem.reason = Reason::from_text(printable(problem.reason));
+    problem.message = harmless(problem.message);
+  }
+  return problems;
 }
 
-bool has_troubled_servers(const Object& cluster) {
-  const Reason reason = condition_of(cluster, "Degraded").reason;
-  // Every reason of the backups begins with that word.
-  return holds(cluster, "Degraded") && !std::string_view(reason.text()).starts_with("Backup");
+bool waits_for_person(const api::RankedProblem& problem) {
+  return (problem.needs_person && problem.problem_class <= ProblemClass::StoppedOperation) ||
+         problem.reason == "AwaitingApproval" ||
+         std::ranges::count(problem.ways, api::Remedy::Promote, &api::WayOut::action) > 0;
+}
+
+const api::RankedProblem* worst_problem(const View& view) {
+  return view.problems.empty() || api::ranking_of(view.problems.front().reason).quiet
+             ? nullptr
+             : &view.problems.front();
+}
+
+std::optional<api::RankedProblem> server_trouble(const Object& cluster) {
+  if (!holds(cluster, "Degraded") && !holds(cluster, "Stalled")) {
+    return std::nullopt;
+  }
+  const Reason degraded = condition_of(cluster, "Degraded").reason;
+  for (api::RankedProblem& problem : problems_of(cluster)) {
+    const bool degrades = problem.reason == degraded || waits_for_person(problem) ||
+                          problem.reason.appears_under("Degraded=True");
+    // Every reason of the backups begins with that word.
+    if (degrades && (!problem.reason.text().starts_with("Backup") || holds(cluster, "Stalled"))) {
+      return std::move(problem);
+    }
+  }
+  return std::nullopt;
+}
+
+bool is_status_old(const Object& cluster) {
+  const auto observed = number_at(cluster, schema::kOpenBaoCluster.status.observedGeneration);
+  return observed > 0 && observed < kube::number_at(cluster, {"metadata", "generation"});
 }
 
 std::optional<Time> coming_backup_retry(const Object& cluster, Time now) {
@@ -144,14 +148,6 @@ std::optional<Time> coming_backup_retry(const Object& cluster, Time now) {
 
 std::string command_for(std::string_view verb, std::string_view name, const std::string& flags) {
   return "kubectl baokeeper " + std::string(verb) + " " + std::string(name) + flags;
-}
-
-const Operation* stop_to_blame(const View& view) {
-  if (view.operations.empty() || !view.operations.front().stopped) {
-    return nullptr;
-  }
-  const bool is_down = !view.warnings.empty() && view.warnings.front().reason == "QuorumLost";
-  return is_down && view.operations.front().kind == "upgrade" ? nullptr : &view.operations.front();
 }
 
 std::string ready_servers(const View& view) {
@@ -170,7 +166,7 @@ View view_of(const Object& cluster, const std::string& flags) {
   view.version = text_at(cluster, schema::kOpenBaoCluster.status.currentVersion);
   view.leader = text_at(cluster, schema::kOpenBaoCluster.status.activeLeader);
   view.operations = operations_of(cluster, flags);
-  view.warnings = warnings_of(cluster);
+  view.problems = problems_of(cluster);
   view.certificate_until = certificate_until(cluster);
   view.state = state_of(cluster, view);
   return view;

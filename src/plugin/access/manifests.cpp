@@ -103,8 +103,7 @@ Manifests judge_manifests(const kube::json::array& objects) {
     Warning warning{kind + " " + kube::key_of(object).text(),
                     ready.reason,
                     harmless(ready.message),
-                    ready.last_transition_time,
-                    ready.status != api::ConditionStatus::True};
+                    ready.last_transition_time};
     if (!observed || ready.type.empty() || api::manifest_waits(ready.reason)) {
       ++all.waiting;
     } else if (ready.status == api::ConditionStatus::True) {

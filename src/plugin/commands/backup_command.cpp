@@ -21,20 +21,23 @@ using kube::text_at;
 
 /// What the operator refuses in spec.backup as it is now, or nothing: no backup begins before that
 /// is put right, and `status.backup` does not tell of it.
-std::string refusal(const Object& cluster) {
+std::optional<api::RankedProblem> refusal(const Object& cluster) {
   const api::Condition degraded = condition_of(cluster, "Degraded");
   const bool of_now =
       degraded.observed_generation == kube::number_at(cluster, {"metadata", "generation"});
   if (!of_now || !holds(cluster, "Degraded")) {
-    return {};
+    return std::nullopt;
   }
-  // The condition does not name the field, so the plugin runs the operator's validation itself.
+  // The problem does not name the field, so the plugin runs the operator's validation itself.
   const auto parsed = api::parse_cluster(cluster);
-  const auto problems = parsed ? api::validate(*parsed) : std::vector<api::FieldProblem>();
-  const bool refused = !problems.empty() &&
-                       problems.front().path.starts_with("spec." + path_of(schema::kSpec.backup)) &&
-                       problems.front().reason == degraded.reason;
-  return refused ? degraded.message : std::string();
+  const auto fields = parsed ? api::validate(*parsed) : std::vector<api::FieldProblem>();
+  if (fields.empty() || !fields.front().path.starts_with("spec." + path_of(schema::kSpec.backup))) {
+    return std::nullopt;
+  }
+  const auto problems = problems_of(cluster);
+  const auto found =
+      std::ranges::find(problems, fields.front().reason, &api::RankedProblem::reason);
+  return found == problems.end() ? std::nullopt : std::optional(*found);
 }
 
 /// A backup that is blocked for this reason does not start by waiting.
@@ -76,19 +79,22 @@ Progress judge_backup(const Object& cluster,
       return {End::Badly,
               "The backup failed: " + backup.last_failure_reason + ": " +
                   as_sentence(backup.last_failure_message),
-              "put that right, then ask for another one. Each reason is in " +
-                  manual_page("docs/operations/backup.md") + "."};
+              "correct that, then ask for another one.\nMore about it: kubectl baokeeper explain " +
+                  printable(backup.last_failure_reason),
+              {"BackupFailed", "BackupStoreShared", "OtherDataInStore"}};
     }
   }
   if (needs_user(blocked)) {
     return {End::Badly,
             "The backup cannot begin: " + as_sentence(blocked.message),
-            "put that right; the backup then begins by itself."};
+            "put that right; the backup then begins by itself.",
+            {"BackupBlocked", "RestoreUnknown"}};
   }
-  if (const auto refused = refusal(cluster); !refused.empty()) {
+  if (const auto refused = refusal(cluster)) {
     return {End::Badly,
-            "The backup cannot begin: " + as_sentence(refused),
-            "put that right; the backup then begins by itself."};
+            "The backup cannot begin: " + as_sentence(refused->message),
+            "put that right; the backup then begins by itself.",
+            {refused->reason}};
   }
   return {End::NotYet,
           blocked.message.empty() ? "waits for the operator" : "waits: " + blocked.message};

@@ -1,9 +1,11 @@
 #include "follow.hpp"
 
 #include "../kubectl/api_group.hpp"
+#include "../output/ways_out.hpp"
 
 #include "baokeeper/base/duration.hpp"
 
+#include <algorithm>
 #include <ostream>
 
 namespace baokeeper::plugin {
@@ -13,6 +15,15 @@ using End = Progress::End;
 constexpr std::chrono::seconds kBetween{2};
 /// An API server that restarts is away for less.
 constexpr std::chrono::minutes kAway{2};
+
+std::string after_bad_end(const Progress& end, const Object& cluster, const std::string& flags) {
+  for (const api::RankedProblem& problem : problems_of(cluster)) {
+    if (!problem.ways.empty() && std::ranges::count(end.about, problem.reason) > 0) {
+      return ways_text(problem, kube::key_of(cluster), flags);
+    }
+  }
+  return end.next.empty() ? next_step(cluster, view_of(cluster, flags), flags) : end.next;
+}
 
 }  // namespace
 
@@ -49,7 +60,7 @@ int follow(World& world, const Request& request, const std::string& name, const 
       const auto progress = judge(parsed.get_object(), now);
       if (progress.end == End::Badly) {
         world.out << paragraph("", progress.words, 0);
-        world.out << paragraph("next:", progress.next, 0);
+        world.out << paragraph("next:", after_bad_end(progress, parsed.get_object(), flags), 0);
         return kNotDone;
       }
       // An operator that has just seen the last edit may not have said yet what it will do.

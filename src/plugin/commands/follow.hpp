@@ -15,6 +15,8 @@ struct Progress {
   End end = End::NotYet;
   std::string words;  // what goes on, or how it ended
   std::string next;   // what to do after a bad end
+  /// If status.problems has one of these, its ways out take the place of `next`.
+  std::vector<Reason> about{};
 };
 
 using Judge = std::function<Progress(const kube::Object& cluster, Time now)>;

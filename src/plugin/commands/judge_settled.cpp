@@ -1,9 +1,11 @@
+#include "../output/ways_out.hpp"
 #include "cluster_status.hpp"
 #include "follow.hpp"
 
 #include "baokeeper/api/schema/paths.hpp"
-#include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/version.hpp"
+
+#include <algorithm>
 
 namespace baokeeper::plugin {
 namespace {
@@ -20,9 +22,14 @@ std::string in_words(const Operation& operation) {
   return operation.waits_for.empty() ? words : words + ": " + operation.waits_for;
 }
 
-bool lasts(const Warning& warning, Time now) {
-  const auto began = parse_rfc3339(warning.since);
-  return began && now - *began > kPassing;
+/// Its ways out are answers to an operation, which does not go on without one.
+bool holds_operation(const api::RankedProblem& problem) {
+  using enum api::Remedy;
+  return waits_for_person(problem) && std::ranges::any_of(problem.ways, [](const api::WayOut& way) {
+           return way.action == Retry || way.action == Rollback || way.action == Promote ||
+                  way.action == Acknowledge || way.action == Recover ||
+                  way.action == ResumeRestore || way.action == AbandonRestore;
+         });
 }
 
 }  // namespace
@@ -30,25 +37,41 @@ bool lasts(const Warning& warning, Time now) {
 Progress judge_settled(const kube::Object& cluster, Time now, const std::string& flags) {
   const View view = view_of(cluster, flags);
   const std::string counts = std::to_string(view.ready) + " of " + counted(view.replicas, "server");
-  const auto badly = [&](std::string words) {
-    return Progress{End::Badly, std::move(words), next_step(cluster, view, flags)};
+  const auto badly = [&](const std::string& words) {
+    const api::RankedProblem* worst = worst_problem(view);
+    const bool tells_more = worst != nullptr && worst->reason != "Paused";
+    return Progress{
+        End::Badly,
+        trimmed(words + (tells_more ? " " + worst->reason + ": " + worst->message : "")),
+        next_step(cluster, view, flags)};
   };
   if (view.state == State::Paused) {
     return badly(view.name + " is paused, so nothing will happen.");
   }
-  if (!view.operations.empty()) {
-    const auto& first = view.operations.front();
-    return first.stopped
-               ? badly("The " + first.kind + " stopped: " + first.reason + ": " + first.problem)
-               : Progress{End::NotYet, in_words(first)};
+  if (is_status_old(cluster)) {  // the edit may be the answer to the problem that status names
+    return {End::NotYet, "the operator has not taken up the last edit yet"};
   }
-  const bool wrong = view.state == State::Warning || view.state == State::Down;
+  const Operation* first = view.operations.empty() ? nullptr : &view.operations.front();
+  if (first != nullptr && !first->failure.empty()) {
+    const bool is_named = !view.problems.empty() && view.problems[0].reason == first->failure;
+    return badly("The " + first->kind + " stopped:" + (is_named ? "" : " " + first->failure + "."));
+  }
+  if (std::ranges::any_of(view.problems, holds_operation) ||
+      (first != nullptr && first->kind == "recovery" && !view.problems.empty() &&
+       waits_for_person(view.problems[0]))) {
+    return badly("");
+  }
+  if (first != nullptr) {
+    return {End::NotYet, in_words(*first)};
+  }
   // A restart or an upgrade has not failed because backups do.
-  const bool only_backups =
-      holds(cluster, "Degraded") && !has_troubled_servers(cluster) && !holds(cluster, "Stalled");
-  if (wrong && !only_backups && !view.warnings.empty() && lasts(view.warnings.front(), now)) {
-    return badly(view.warnings.front().message);
+  const auto trouble = server_trouble(cluster);
+  if (trouble && trouble->since != Time{} && now - trouble->since > kPassing) {
+    return {End::Badly,
+            trouble->reason + ": " + trouble->message,
+            ways_text(*trouble, kube::key_of(cluster), flags)};
   }
+  const bool only_backups = holds(cluster, "Degraded") && !trouble;
   const auto wanted = text_at(cluster, schema::kOpenBaoCluster.spec.version);
   if (view.state != State::Ready && !(only_backups && holds(cluster, "Available"))) {
     return {End::NotYet, std::string(to_string(view.state)) + ": " + counts};
@@ -58,7 +81,7 @@ Progress judge_settled(const kube::Object& cluster, Time now, const std::string&
   }
   return {End::Well,
           view.name + " is ready: " + counts + ", version " + view.version + "." +
-              (only_backups ? " " + view.warnings.front().message : "")};
+              (only_backups && !view.problems.empty() ? " " + view.problems[0].message : "")};
 }
 
 }  // namespace baokeeper::plugin

@@ -149,8 +149,12 @@ int run_doctor(World& world, const Request& request) {
                    "No operator has taken a Lease: none is at work.",
                    "What the clusters report below may be old. The operator's log says why."});
   }
-  const Findings lacking = try_operator_rights(
-      world, request, deployments, namespaces_meant(request, objects_of(answers[3]), everywhere));
+  const Findings lacking =
+      try_operator_rights(world,
+                          request,
+                          deployments,
+                          namespaces_meant(request, objects_of(answers[3]), everywhere),
+                          namespaces_of(objects_of(answers[3])));
   Findings reach = look_at_reach(deployments);
   if (std::ranges::count(lacking, Grade::Broken, &Finding::grade) > 0) {
     std::erase_if(reach, [](const Finding& one) { return one.grade == Grade::Good; });

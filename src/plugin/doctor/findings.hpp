@@ -43,7 +43,8 @@ Findings look_at_other_operator(const kube::json::array& deployments,
 /// The CustomResourceDefinitions are there, and of the operator's release.
 Findings look_at_definitions(const kube::json::array& definitions,
                              const kube::json::array& deployments);
-/// Each cluster, its storage class, and its way to the object store.
+/// Each cluster's first problem, and what its operator cannot report, such as a storage class that
+/// does not exist.
 Findings look_at_clusters(const kube::json::array& clusters,
                           const kube::json::array* storage_classes,
                           const std::string& flags,

@@ -1,15 +1,13 @@
+#include "../output/ways_out.hpp"
 #include "../view.hpp"
-#include "cluster_status.hpp"
 #include "findings.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/backup/restore_copy.hpp"
-#include "baokeeper/api/restore_from/kit_record.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/base/manual.hpp"
-#include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
 
@@ -24,38 +22,49 @@ std::string subject_of(const View& view, bool everywhere) {
   return everywhere ? view.where + "/" + view.name : view.name;
 }
 
+Grade grade_of(const View& view) {
+  const bool is_wrong =
+      view.state == State::Down || view.state == State::NeedsYou || view.state == State::Warning;
+  if (view.problems.empty()) {
+    const bool is_unattended = view.state == State::Paused || view.state == State::Unknown;
+    return is_wrong ? Grade::Broken : is_unattended ? Grade::Look : Grade::Good;
+  }
+  const api::RankedProblem& first = view.problems.front();
+  const bool passes = !first.ways.empty() && first.ways.front().action == api::Remedy::Wait;
+  // A warning tells of a risk that a person may have chosen, such as a single node.
+  const bool is_grave = first.problem_class != api::ProblemClass::Notice &&
+                        !first.reason.appears_under("Warnings=True");
+  return is_grave || (is_wrong && !(passes && first.problem_class == api::ProblemClass::Notice))
+             ? Grade::Broken
+             : Grade::Look;
+}
+
 Finding about_state(const Object& cluster, const std::string& flags, bool everywhere) {
   const std::string here =
       everywhere ? " -n " + std::string(text_at(cluster, {"metadata", "namespace"})) + flags
                  : flags;
   const View view = view_of(cluster, here);
-  const std::string subject = subject_of(view, everywhere);
-  const bool broken =
-      view.state == State::Down || view.state == State::NeedsYou || view.state == State::Warning;
-  std::string words(to_string(view.state));
-  words += ", " + ready_servers(view);
-  if (!broken && holds(cluster, api::condition::kWarnings)) {
-    const std::string first = condition_of(cluster, api::condition::kWarnings).message;
-    return {Grade::Look,
-            subject,
-            words + ". " + sentences({first_sentence(harmless(first))}),
-            "All of it, and what to do: " + command_for("status", view.name, here)};
+  Finding found{grade_of(view),
+                subject_of(view, everywhere),
+                std::string(to_string(view.state)) + ", " + ready_servers(view),
+                {}};
+  if (view.problems.empty()) {
+    if (view.state == State::Unknown) {
+      found.words += ". No operator has written its status yet.";
+    } else if (found.grade != Grade::Good && !is_status_old(cluster)) {
+      found.way_out = "next: " + next_step(cluster, view, here);
+    }
+    return found;
   }
-  if (!broken) {
-    const bool look = view.state == State::Paused || view.state == State::Unknown;
-    return {look ? Grade::Look : Grade::Good,
-            subject,
-            words,
-            look ? "next: " + next_step(cluster, view, here) : std::string()};
+  const api::RankedProblem& first = view.problems.front();
+  found.words += ". " + first.reason + ": " + first.message;
+  found.way_out =
+      "next: " + (open_move(cluster).empty() ? ways_text(first, kube::key_of(cluster), here)
+                                             : next_step(cluster, view, here));
+  for (std::size_t i = 1; i < view.problems.size(); ++i) {
+    found.way_out += (i == 1 ? "\nAlso: " : ", ") + view.problems[i].reason;
   }
-  const Operation* stop = stop_to_blame(view);
-  const std::string why = stop != nullptr         ? stop->problem
-                          : view.warnings.empty() ? std::string()
-                                                  : first_sentence(view.warnings.front().message);
-  return {Grade::Broken,
-          subject,
-          words + (why.empty() ? "" : ". " + sentences({why})),
-          "All of it, and what to do: " + command_for("status", view.name, here)};
+  return found;
 }
 
 std::string name_of(const kube::json::value& item) {
@@ -94,44 +103,15 @@ void look_at_storage(const Object& cluster,
        choice});
 }
 
+/// To do without them is allowed, so the operator reports nothing.
 void look_at_backups(const Object& cluster, const std::string& subject, Findings& found) {
-  const api::BackupStatus backup = read_status(cluster).backup;
-  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object()) {
-    if (text_at(cluster, schema::kOpenBaoCluster.spec.profile) != "Hardened") {
-      return;  // of development nobody expects backups
-    }
+  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() &&
+      text_at(cluster, schema::kOpenBaoCluster.spec.profile) == "Hardened") {
     found.push_back({Grade::Look,
                      subject,
                      "has no backups: what is lost with its volumes is lost.",
                      "Set spec.backup; " + manual_page("docs/operations/backup.md") +
                          " has an example for each object store."});
-  } else if (const auto failures = backup.consecutive_failures; failures > 0) {
-    found.push_back(
-        {Grade::Broken,
-         subject,
-         (failures == 1 ? "The last backup failed: "
-                        : "The last " + std::to_string(failures) + " backups failed: ") +
-             backup.last_failure_reason + ": " + as_sentence(backup.last_failure_message),
-         "Each reason is in " + manual_page("docs/operations/backup.md") + "."});
-  } else if (backup.blocked) {
-    found.push_back({Grade::Look,
-                     subject,
-                     "A backup is due and waits: " + as_sentence(backup.blocked->message),
-                     {}});
-  }
-}
-
-/// Only the operator compares the Secrets. The rest is judged here if status has not said it yet.
-void look_at_kit(const Object& object, const std::string& subject, Findings& found) {
-  const auto cluster = api::parse_cluster(object);
-  if (!cluster || !cluster->initialized() || !at(cluster->spec, schema::kSpec.backup).is_object()) {
-    return;
-  }
-  const auto said = api::read_condition(cluster->status, api::condition::kRecoveryKitReady);
-  if (said && said->status == api::ConditionStatus::False) {
-    found.push_back({Grade::Broken, subject, harmless(said->message), {}});
-  } else if (const auto problem = api::kit_problem(*cluster, {})) {
-    found.push_back({Grade::Broken, subject, harmless(problem->message), {}});
   }
 }
 
@@ -193,20 +173,17 @@ Findings look_at_clusters(const kube::json::array& clusters,
     found.push_back(about_state(cluster, flags, everywhere));
     const std::string subject = found.back().subject;
     look_at_spec(cluster, subject, found);
-    if (has_older_servers(cluster)) {
-      const std::string words = condition_of(cluster, api::condition::kRestarting).message;
-      found.push_back({Grade::Look, subject, harmless(words), {}});
-    }
-    if (holds(cluster, api::condition::kSecurityRisk)) {
-      const std::string words = condition_of(cluster, api::condition::kSecurityRisk).message;
-      found.push_back({Grade::Look, subject, "SecurityRisk: " + harmless(words), {}});
+    if (is_status_old(cluster)) {
+      found.push_back({Grade::Look,
+                       subject,
+                       "Its status is older than the last edit of spec.",
+                       "If that lasts although the operator is at work, its log says why."});
     }
     if (storage_classes != nullptr) {
       look_at_storage(cluster, subject, *storage_classes, found);
     }
     look_at_backups(cluster, subject, found);
     look_at_restore_from(cluster, subject, found);
-    look_at_kit(cluster, subject, found);
   }
   return found;
 }

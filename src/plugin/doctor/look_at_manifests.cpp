@@ -1,5 +1,5 @@
 // What the accesses and configurations of the clusters say. A right that is withdrawn and still
-// works counts as broken. Pure.
+// works counts as broken, unless the operator is revoking it. Pure.
 #include "../access/manifests.hpp"
 #include "findings.hpp"
 
@@ -12,7 +12,7 @@ Findings look_at_manifests(const kube::json::array& objects,
   Findings found;
   for (const auto* some : {&all.failing, &all.lasting}) {
     for (const Warning& one : *some) {
-      found.push_back({keeps_a_right(one) ? Grade::Broken : Grade::Look,
+      found.push_back({keeps_a_right(one) && one.reason != "Revoking" ? Grade::Broken : Grade::Look,
                        "manifests",
                        one.type + ", " + std::string(one.reason) + ": " + one.message,
                        {}});

@@ -9,10 +9,12 @@
 
 namespace baokeeper::plugin {
 
-/// About those of `where` that an operator has to have a Role in.
+/// Only what is missing, or could not be tried. An operator that names its namespaces is tried in
+/// those of `meant` (none = all); one that does not, across namespaces and in `with_clusters`.
 Findings try_operator_rights(World& world,
                              const Request& request,
                              const kube::json::array& deployments,
-                             const Namespaces& where);
+                             const Namespaces& meant,
+                             const Namespaces& with_clusters);
 
 }  // namespace baokeeper::plugin

@@ -18,6 +18,7 @@ constexpr std::string_view kVerbs[] = {"annotate",
                                        "debug",
                                        "delete",
                                        "describe",
+                                       "edit",
                                        "exec",
                                        "get",
                                        "label",
@@ -71,6 +72,9 @@ void name_group(std::string& command, const std::string& group) {
 std::string completed(std::string command, const Repeated& repeated) {
   const std::string_view rest = std::string_view(command).substr(kKubectl.size());
   const bool plugin = rest.starts_with(kPlugin);
+  if (rest.starts_with("baokeeper explain")) {  // it reaches no cluster
+    return command;
+  }
   std::string flags;
   for (const auto& flag : repeated.flags) {
     flags += command.find(flag) == std::string::npos ? " " + flag : "";

@@ -1,27 +1,26 @@
 #include "status_page.hpp"
 
+#include <algorithm>
+
 namespace baokeeper::plugin {
 namespace {
 
-/// What a person looks for in a list: what goes on, or what is wrong.
-std::string in_short(const Object& cluster, const View& view) {
+/// What a person looks for in a list: what is wrong, or else what goes on.
+std::string in_short(const View& view) {
+  const api::RankedProblem* worst = worst_problem(view);
+  if (worst != nullptr && (view.state != State::Busy || view.operations.empty())) {
+    return worst->reason + ": " + first_sentence(worst->message);
+  }
   if (!view.operations.empty()) {
     const auto& one = view.operations.front();
-    std::string words = one.kind;
-    words += one.what.empty() ? "" : " " + one.what;
-    if (stop_to_blame(view) != nullptr) {
-      return words + ": " + one.reason;
-    }
-    if (!one.stopped && view.state != State::Warning && view.state != State::Down) {
-      return words + (one.step.empty() ? "" : ": " + one.step);
-    }
+    const std::string how_far = one.failure.empty() ? one.step : std::string(one.failure);
+    return one.kind + (one.what.empty() ? "" : " " + one.what) +
+           (how_far.empty() ? "" : ": " + how_far);
   }
-  const bool wrong =
-      view.state == State::Warning || view.state == State::Down || view.state == State::NeedsYou;
-  if (!wrong && has_older_servers(cluster)) {
-    return "pods of an older operator";
-  }
-  return !wrong || view.warnings.empty() ? "" : first_sentence(view.warnings.front().message);
+  const bool has_older =
+      std::ranges::count(view.problems, Reason("NewerTemplateWaits"), &api::RankedProblem::reason) >
+      0;
+  return has_older ? "pods of an older operator" : "";
 }
 
 }  // namespace
@@ -51,7 +50,7 @@ std::string status_list(const kube::json::array& clusters,
          view.version.empty() ? "-" : view.version,
          view.leader.empty() ? "-" : view.leader,
          since(kube::text_at(cluster, {"metadata", "creationTimestamp"}), now),
-         printable(in_short(cluster, view))});
+         printable(in_short(view))});
     if (everywhere) {
       rows.back().insert(rows.back().begin(), view.where);
     }

@@ -9,6 +9,7 @@
 #include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
+#include <span>
 
 namespace baokeeper::plugin {
 namespace {
@@ -28,9 +29,20 @@ std::string coloured(State state, const Style& style) {
   }
 }
 
+/// "QuorumLost, ", or "" where nothing is wrong.
+std::string worst_in_words(const View& view) {
+  const api::RankedProblem* worst = worst_problem(view);
+  if (worst != nullptr && worst->reason != to_string(view.state)) {
+    return worst->reason + ", ";
+  }
+  const auto failing = std::ssize(view.failing_manifests);
+  return failing == 0 ? "" : counted(failing, "manifest") + " not Ready, ";
+}
+
 std::string heading(const Seen& seen, const View& view, const Style& style) {
   std::string line = style.strong(view.name) + " in " + view.where + ": " +
-                     coloured(view.state, style) + ", " + ready_servers(view);
+                     coloured(view.state, style) + ", " + worst_in_words(view) +
+                     ready_servers(view);
   const auto wanted = text_at(seen.cluster, schema::kOpenBaoCluster.spec.version);
   if (view.version.empty()) {
     return line + ", version " + std::string(wanted) + " not started yet\n";
@@ -47,35 +59,63 @@ std::string servers_table(const std::vector<Server>& servers) {
                                                      : std::to_string(*server.behind) + " entries";
     rows.push_back({server.name, server.role, server.version, behind, printable(server.state)});
   }
-  return table(rows);
+  return table(rows, std::string::npos);
 }
 
-/// A condition tells the same with more words, and with the page to read.
-bool told_below(const Operation& operation, const View& view) {
-  return std::any_of(view.warnings.begin(), view.warnings.end(), [&](const Warning& warning) {
-    return warning.reason == operation.reason || warning.reason == "BreakGlassRequired";
+/// Whether one of the problems above says this already.
+bool is_told(const View& view, std::string_view words) {
+  words = words.substr(0, words.find_last_not_of('.') + 1);
+  return !words.empty() && std::ranges::any_of(view.problems, [&](const api::RankedProblem& one) {
+    return one.message.contains(words);
   });
 }
 
-std::string stopped_text(const Operation& operation,
-                         const View& view,
-                         Time now,
-                         const Style& style) {
+bool has_problem(const View& view, const Reason& reason) {
+  return std::ranges::count(view.problems, reason, &api::RankedProblem::reason) > 0;
+}
+
+std::string entry_text(const std::string& title,
+                       std::string_view began,
+                       std::string_view message,
+                       Time now) {
+  const auto age = since(began, now);
+  return "\n" + title + (age.empty() ? "" : ", for " + age) + ":\n" + paragraph("  ", message, 2);
+}
+
+constexpr std::size_t kMostManifests = 5;
+
+std::string problems_text(const Seen& seen, const View& view, const Style& style) {
+  std::string text;
+  for (const api::RankedProblem& one : view.problems) {
+    const bool is_grave = one.problem_class <= api::ProblemClass::StoppedOperation;
+    text += entry_text(is_grave ? style.bad(one.reason) : style.warn(one.reason),
+                       time_text(one.since),
+                       one.message,
+                       seen.now);
+  }
+  for (const auto* some : {&seen.manifests.failing, &seen.manifests.lasting}) {
+    for (const Warning& one : std::span(*some).first(std::min(some->size(), kMostManifests))) {
+      text +=
+          entry_text(style.warn(one.type) + ", " + one.reason, one.since, one.message, seen.now);
+    }
+    if (some->size() > kMostManifests) {
+      text += "\n" + paragraph("",
+                               std::to_string(some->size() - kMostManifests) +
+                                   " more of this kind: kubectl get "
+                                   "openbaoconfigurations,openbaoaccesses --all-namespaces",
+                               0);
+    }
+  }
+  return text;
+}
+
+std::string stopped_text(const Operation& operation, Time now, const Style& style) {
   const auto age = since(operation.since, now);
-  std::string head = operation.what + (operation.what.empty() ? "" : " ");
-  const bool asks =
-      operation.reason == "AwaitingPromotion" || operation.reason == "AwaitingRelease";
-  if (asks) {  // nothing is wrong
-    head += style.warn("waits for you") + (age.empty() ? "" : ", for " + age);
-  } else {
-    head +=
-        style.bad("stopped") + (age.empty() ? "" : " " + age + " ago") + ": " + operation.reason;
-  }
-  std::string text = paragraph(operation.kind, head, kIndent);
-  if (!operation.step.empty()) {
-    text += paragraph("", "at step " + operation.step, kIndent);
-  }
-  return told_below(operation, view) ? text : text + paragraph("", operation.problem, kIndent);
+  const std::string head = operation.what + (operation.what.empty() ? "" : " ") +
+                           style.bad("stopped") + (age.empty() ? "" : " " + age + " ago") + ": " +
+                           operation.failure;
+  return paragraph(operation.kind, head, kIndent) +
+         (operation.step.empty() ? "" : paragraph("", "at step " + operation.step, kIndent));
 }
 
 std::string running_text(const Operation& operation, Time now) {
@@ -94,16 +134,16 @@ std::string running_text(const Operation& operation, Time now) {
                       : paragraph(operation.kind, head, kIndent) + paragraph("", waits, kIndent);
 }
 
-std::string operation_text(const Operation& operation,
-                           const View& view,
-                           Time now,
-                           const Style& style) {
-  return (operation.stopped ? stopped_text(operation, view, now, style)
-                            : running_text(operation, now)) +
+std::string operation_text(Operation operation, const View& view, Time now, const Style& style) {
+  if (is_told(view, operation.waits_for)) {
+    operation.waits_for = "see above";
+  }
+  return (operation.failure.empty() ? running_text(operation, now)
+                                    : stopped_text(operation, now, style)) +
          (operation.how_back.empty() ? "" : paragraph("", operation.how_back, kIndent));
 }
 
-std::string backup_text(const Object& cluster, Time now) {
+std::string backup_text(const Object& cluster, const View& view, Time now) {
   const api::BackupStatus backup = read_status(cluster).backup;
   const auto last = since(time_text(backup.last_backup), now);
   std::string words = last.empty() ? "none yet" : last + " ago";
@@ -121,13 +161,16 @@ std::string backup_text(const Object& cluster, Time now) {
     words += "\n" +
              (failures == 1 ? "the last one failed"
                             : "the last " + std::to_string(failures) + " failed") +
-             ": " + backup.last_failure_reason + ": " +
-             as_sentence(harmless(backup.last_failure_message));
+             ": " + printable(backup.last_failure_reason);
+    if (!has_problem(view, "BackupFailed") && !is_told(view, backup.last_failure_message)) {
+      words += ": " + as_sentence(harmless(backup.last_failure_message));
+    }
     if (const auto retry = coming_backup_retry(cluster, now); retry && *retry > now) {
       words += "\nit is tried again in " + span(*retry - now);
     }
   }
-  if (backup.blocked) {
+  if (backup.blocked && !has_problem(view, "BackupBlocked") &&
+      !is_told(view, backup.blocked->message)) {
     words += "\nwaits: " + as_sentence(harmless(backup.blocked->message));
   }
   return words;
@@ -163,36 +206,49 @@ std::string certificate_text(const Object& cluster, const View& view, Time now) 
     return "not looked at while the cluster is paused";
   }
   if (!end) {
-    const auto message = condition_of(cluster, "TLSReady").message;
-    return message.empty() ? "not known yet" : std::string(message);
+    const auto message = harmless(condition_of(cluster, "TLSReady").message);
+    if (message.empty()) {
+      return flag_at(cluster, schema::kOpenBaoCluster.spec.tls.enabled, true) ? "not known yet"
+                                                                              : "none: TLS is off";
+    }
+    return is_told(view, message) ? "see above" : message;
   }
   return *end > now ? span(*end - now) + " left" : "ended " + span(now - *end) + " ago";
 }
 
-Object operation_json(const Operation& operation) {
+Object operation_json(const Operation& operation, const View& view) {
+  const auto problem =
+      std::ranges::find(view.problems, operation.failure, &api::RankedProblem::reason);
   return {{"kind", operation.kind},
           {"what", operation.what},
           {"step", operation.step},
           {"waitsFor", operation.waits_for},
           {"since", operation.since},
           {"wayBack", operation.way_back},
-          {"stopped", operation.stopped},
-          {"reason", operation.reason},
-          {"message", operation.problem}};
+          {"stopped", !operation.failure.empty()},
+          {"reason", operation.failure},
+          {"message", problem == view.problems.end() ? "" : problem->message}};
+}
+
+Object warning_json(const Warning& warning) {
+  return {{"type", warning.type},
+          {"reason", warning.reason},
+          {"message", warning.message},
+          {"since", warning.since}};
 }
 
 Object view_json(const Object& cluster, const View& view, const std::string& flags) {
   const api::BackupStatus backup = read_status(cluster).backup;
   kube::json::array operations;
   for (const auto& operation : view.operations) {
-    operations.emplace_back(operation_json(operation));
+    operations.emplace_back(operation_json(operation, view));
   }
   kube::json::array warnings;
-  for (const auto& warning : view.warnings) {
-    warnings.emplace_back(Object{{"type", warning.type},
-                                 {"reason", warning.reason},
-                                 {"message", warning.message},
-                                 {"since", warning.since}});
+  for (const api::RankedProblem& one : view.problems) {
+    warnings.emplace_back(warning_json({std::string(enum_name(one.problem_class)),
+                                        one.reason,
+                                        one.message,
+                                        time_text(one.since)}));
   }
   return {{"name", view.name},
           {"namespace", view.where},
@@ -202,6 +258,7 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
           {"version", view.version},
           {"leader", view.leader},
           {"operations", std::move(operations)},
+          {"problems", api::to_json(view.problems)},
           {"warnings", std::move(warnings)},
           {"lastBackup", time_text(backup.last_backup)},
           {"nextBackup", time_text(backup.next_scheduled)},
@@ -209,14 +266,11 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
           {"next", next_step(cluster, view, flags)}};
 }
 
-/// Manifests that need a person are warnings, after those of the cluster itself.
 View view_with_manifests(const Seen& seen) {
-  constexpr std::ptrdiff_t kMostShown = 5;
   View view = view_of(seen.cluster, seen.flags);
-  for (const auto* some : {&seen.manifests.failing, &seen.manifests.lasting}) {
-    view.warnings.insert(view.warnings.end(),
-                         some->begin(),
-                         some->begin() + std::min(kMostShown, std::ssize(*some)));
+  view.failing_manifests = seen.manifests.failing;
+  if (!view.failing_manifests.empty() && view.state == State::Ready) {
+    view.state = State::Warning;  // an application may be locked out
   }
   view.state = seen.absence.empty() ? view.state : State::Unknown;
   return view;
@@ -230,6 +284,7 @@ std::string status_page(const Seen& seen, const Style& style) {
   if (!seen.absence.empty()) {
     text += paragraph("", seen.absence.words, 0);
   }
+  text += problems_text(seen, view, style);
   if (!seen.servers.empty()) {
     text += "\n" + servers_table(seen.servers);
   }
@@ -244,15 +299,10 @@ std::string status_page(const Seen& seen, const Style& style) {
       cluster && api::is_kept_copy(*cluster)) {
     text += paragraph("copy", copy_text(*cluster), kIndent);
   }
-  text += paragraph("backup", backup_text(seen.cluster, seen.now), kIndent);
+  text += paragraph("backup", backup_text(seen.cluster, view, seen.now), kIndent);
   text += paragraph("certificate", certificate_text(seen.cluster, view, seen.now), kIndent);
   if (const std::string summary = seen.manifests.summary(); !summary.empty()) {
     text += paragraph("manifests", summary, kIndent);
-  }
-  for (const auto& warning : view.warnings) {
-    const auto age = since(warning.since, seen.now);
-    text += "\n" + style.warn(warning.type) + ", " + warning.reason +
-            (age.empty() ? "" : ", for " + age) + ":\n" + paragraph("  ", warning.message, 2);
   }
   for (const auto& note : seen.notes) {
     text += "\n" + paragraph("", note, 0);
@@ -271,6 +321,9 @@ Object status_json(const Seen& seen) {
                          {"waiting", all.waiting},
                          {"notReady", all.failing.size()},
                          {"notAllowed", all.turned_away}};
+  }
+  for (const auto* some : {&seen.manifests.failing, &seen.manifests.lasting}) {
+    std::ranges::transform(*some, std::back_inserter(made["warnings"].as_array()), warning_json);
   }
   kube::json::array servers;
   for (const auto& server : seen.servers) {

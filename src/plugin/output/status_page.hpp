@@ -30,7 +30,7 @@ std::string status_list(const kube::json::array& clusters,
                         Time now,
                         const Style& style);
 
-/// The page about one cluster. Its last line begins with "next:".
+/// The page about one cluster. Its last paragraph begins with "next:".
 std::string status_page(const Seen& seen, const Style& style);
 
 Object status_json(const Seen& seen);

@@ -52,6 +52,9 @@ std::vector<Piece> pieces_of(std::string_view text) {
         ++end;
       }
     }
+    if (text.starts_with("\"kubectl baokeeper explain ")) {  // as manual_page() writes it
+      end = std::min(text.find(' ', std::min(text.find('"', 1), text.size())), text.size());
+    }
     if (end > 0) {
       pieces.push_back({std::string(text.substr(0, end)), command});
     }
@@ -111,7 +114,10 @@ std::string paragraph(std::string_view label,
   while (true) {
     const auto end = std::min(words.find('\n'), words.size());
     bool after_command = false;
-    for (const auto& piece : pieces_of(words.substr(0, end))) {
+    const auto line = words.substr(0, end);
+    const bool is_command = line.starts_with("  kubectl ");
+    text += is_command ? line : "";
+    for (const auto& piece : pieces_of(is_command ? "" : line)) {
       const auto more = length(piece.text) + (begins ? 0 : 1);
       if (!begins && (after_command || column + more > width)) {
         text += "\n" + std::string(indent, ' ') + piece.text;

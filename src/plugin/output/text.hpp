@@ -31,8 +31,8 @@ struct Style {
 std::string table(const std::vector<std::vector<std::string>>& rows, std::size_t width = kWidth);
 
 /// `label`, and `words` beside it from column `indent` on, in lines of at most `width`. A command
-/// after a colon stays on one line however long it is, so that it can be copied. Ends with a new
-/// line.
+/// after a colon stays on one line however long it is, so that it can be copied. A line that
+/// begins with two blanks and "kubectl" stays exactly as it is. Ends with a new line.
 std::string paragraph(std::string_view label,
                       std::string_view words,
                       std::size_t indent,

@@ -76,7 +76,8 @@ Progress judge_survey(const RecoveryStatus& status, std::string_view asked) {
   if (status.phase == RecoveryPhase::Survey && status.waiting_reason == "RecoveryBlocked") {
     return {Progress::End::Badly,
             harmless(status.waiting_for),
-            "remove the cause, and run the command again."};
+            "remove the cause, and run the command again.",
+            {"RecoveryBlocked"}};
   }
   if (status.phase != RecoveryPhase::Survey) {
     return {Progress::End::Well, ""};
@@ -91,7 +92,8 @@ Progress judge_recovery(const RecoveryStatus& status,
   if (status.waiting_reason == "RecoveryBlocked") {
     return {Progress::End::Badly,
             harmless(status.waiting_for),
-            "remove the cause; the recovery then goes on by itself. To follow it: " + again};
+            "remove the cause; the recovery then goes on by itself. To follow it: " + again,
+            {"RecoveryBlocked"}};
   }
   if (status.phase == RecoveryPhase::Idle) {
     return {status.completed_at ? Progress::End::Well : Progress::End::Badly,

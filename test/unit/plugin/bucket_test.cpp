@@ -1,5 +1,6 @@
 // recovery-kit and backups against a kubectl that is played, and what doctor says of the kit.
 #include "doctor/findings.hpp"
+#include "doctor/needed_rights.hpp"
 #include "played_kubectl.hpp"
 
 #include "baokeeper/api/restore_from/recovery_kit.hpp"
@@ -67,6 +68,11 @@ struct PluginBucket : testing::Test {
   std::string problem() const {
     const auto found = api::kit_problem(api::parse_cluster(cluster).value(), order.contents);
     return found ? found->message : "";
+  }
+
+  /// Why the last kit does not do, as far as spec shows that.
+  api::Problem kit_lack() const {
+    return api::kit_problem(api::parse_cluster(cluster).value(), {}).value_or(api::Problem{});
   }
 
   std::string doctor() const {
@@ -154,13 +160,13 @@ TEST_F(PluginBucket, TheKitOfARotatedKeyIsAClusterThatTheOperatorAccepts) {
   EXPECT_EQ(array_at(made.spec, schema::kSpec.formerAuditFiles).size(), 1U);
 }
 
-TEST_F(PluginBucket, DoctorAsksForAKitUntilOneFitsSpec) {
-  EXPECT_THAT(doctor(), HasSubstr("recovery-kit vault"));
+TEST_F(PluginBucket, AKitIsAskedForUntilOneFitsSpec) {
+  EXPECT_EQ(kit_lack().reason, "RecoveryKitMissing");
   secret("vault-unseal-key");
   record_kit();
-  EXPECT_THAT(doctor(), Not(HasSubstr("recovery-kit")));
+  EXPECT_TRUE(kit_lack().reason.empty());
   put_at(cluster, kCluster.spec.backup.target.bucket) = "other";
-  EXPECT_THAT(doctor(), HasSubstr("spec.backup.target"));
+  EXPECT_THAT(kit_lack().message, HasSubstr("spec.backup.target"));
 }
 
 TEST_F(PluginBucket, TheRecordNamesWhatHasChanged) {
@@ -254,12 +260,14 @@ TEST_F(PluginBucket, TheKitBeginsWithTheStepsUpToALoginThatOutlivesKubernetes) {
 
 TEST_F(PluginBucket, DoctorAsksTheApiServerForTheOperatorsRights) {
   stage.kubectl.answer("get deployments", Answer{0, kOperators, {}});
-  for (const char* allowed : {"false", "true"}) {
-    stage.kubectl.answer("localsubjectaccessreviews",
-                         Answer{0, std::string(R"({"status": {"allowed": )") + allowed + "}}", {}});
+  for (const char* allowed : {"false ", "true "}) {
+    std::string verdicts;
+    for (std::size_t i = 0; i < rights_in_namespace().size(); ++i) {
+      verdicts += allowed;
+    }
+    stage.kubectl.answer("status.allowed", Answer{0, verdicts, {}});
   }
-  stage.kubectl.answer("localsubjectaccessreviews",
-                       forbidden("create", "localsubjectaccessreviews"));
+  stage.kubectl.answer("status.allowed", forbidden("create", "localsubjectaccessreviews"));
   const auto said = [this] {
     stage.out.str("");
     run({"doctor", "-n", "team"});
@@ -272,11 +280,11 @@ TEST_F(PluginBucket, DoctorAsksTheApiServerForTheOperatorsRights) {
   EXPECT_THAT(said(), HasSubstr("Not tried in namespace team"));
 }
 
-TEST_F(PluginBucket, TheKitNamesTheOtherSiteAndDoctorAsksForOneThatDoes) {
+TEST_F(PluginBucket, TheKitNamesTheOtherSiteAndOneThatDoesIsAskedFor) {
   record_kit();
   put_at(cluster, kCluster.spec.standby) = kube::parse_or_null(
       R"({"peer": {"name": "west", "namespace": "far", "caSecretRef": {"name": "ca"}}})");
-  EXPECT_THAT(doctor(), HasSubstr("spec.standby.peer"));
+  EXPECT_THAT(kit_lack().message, HasSubstr("spec.standby.peer"));
 
   const auto paired = api::parse_cluster(cluster).value();
   const auto made = api::parse_cluster(kit_objects(paired, order).back()).value();
@@ -284,7 +292,7 @@ TEST_F(PluginBucket, TheKitNamesTheOtherSiteAndDoctorAsksForOneThatDoes) {
   EXPECT_EQ(text_at(made.spec, schema::kSpec.restoreFrom.peer.cluster), "west");
   EXPECT_EQ(text_at(made.spec, schema::kSpec.restoreFrom.peer.namespace_), "far");
   record_kit();
-  EXPECT_THAT(doctor(), Not(HasSubstr("recovery-kit")));
+  EXPECT_TRUE(kit_lack().reason.empty());
 }
 
 TEST_F(PluginBucket, ARestoreReadsTheLastBackupFromTheStoreThatHasIt) {

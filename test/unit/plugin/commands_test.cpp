@@ -131,8 +131,7 @@ kube::Object with_failed_rehearsal() {
 TEST_F(PluginCommands, AFailedRehearsalIsShownAsAStop) {
   const auto operations = view_of(with_failed_rehearsal(), "").operations;
   ASSERT_EQ(operations.size(), 1U);
-  EXPECT_TRUE(operations.front().stopped);
-  EXPECT_EQ(operations.front().problem, "The namespace team/ is missing.");
+  EXPECT_EQ(operations.front().failure, "RehearsalDiffers");
 }
 
 TEST_F(PluginCommands, AFailedRehearsalHasThreeWaysOut) {
@@ -262,7 +261,7 @@ TEST_F(PluginCommands, BackupWaitsThroughARetry) {
 }
 
 TEST_F(PluginCommands, FailedBackupsAreAWarningAndFailNoOtherWait) {
-  const Object failing = with(ready_cluster(),
+  const Object failing = with(without_list(ready_cluster()),
                               {"status", "conditions"},
                               R"([{"type":"Available","status":"True"},
           {"type":"Degraded","status":"True","reason":"BackupFailed","message":"StoreFull.",
@@ -286,7 +285,7 @@ TEST_F(PluginCommands, BackupWaitsThroughAnotherProblemWhoseMessageNamesSpecBack
 TEST_F(PluginCommands, BackupEndsWhereSpecBackupIsRefused) {
   const auto refused = [](const char* generation) {
     return with(
-        with(backed_up(), {"metadata", "generation"}, generation),
+        with(without_list(backed_up()), {"metadata", "generation"}, generation),
         {"status", "conditions"},
         R"([{"type":"Degraded","status":"True","reason":"InvalidField","observedGeneration":2,)"
         R"("message":"spec.backup has no login: set jwtAuthRole"}])");
@@ -547,7 +546,8 @@ TEST_F(PluginCommands, StatusNamesTheManifestsThatNeedAPerson) {
   for (const auto* part : {"1 Ready, 1 waiting, 1 not Ready, 1 not allowed",
                            "OpenBaoAccess shop/jobs, AccessInvalid:\n  About jobs",
                            "you may not list the configurations.",
-                           "put right what OpenBaoAccess shop/jobs says above."}) {
+                           "correct what OpenBaoAccess shop/jobs says above.",
+                           "vault in team: Warning, 1 manifest not Ready, "}) {
     EXPECT_NE(stage.out.str().find(part), std::string::npos) << stage.out.str();
   }
   EXPECT_EQ(stage.out.str().find("stranger"), std::string::npos);
@@ -602,7 +602,7 @@ TEST_F(PluginCommands, NothingIsWrittenBeforeTheGroupIsKnown) {
 }
 
 TEST_F(PluginCommands, CommandsOfTheOperatorReachTheSameKubernetesCluster) {
-  there_is(with(ready_cluster(),
+  there_is(with(without_list(ready_cluster()),
                 {"status", "conditions"},
                 R"([{"type":"Degraded","status":"True","reason":"Stuck","message":)"
                 R"("See why: kubectl -n team describe openbaocluster vault"}])"));
@@ -614,16 +614,14 @@ TEST_F(PluginCommands, CommandsOfTheOperatorReachTheSameKubernetesCluster) {
                 "kubectl --context=prod -n team describe openbaocluster.openbao.org vault\n"),
             std::string::npos)
       << stage.out.str();
-  EXPECT_NE(stage.out.str().find(
-                "kubectl baokeeper doctor --api-group=openbao.org vault -n team --context=prod\n"),
-            std::string::npos)
+  EXPECT_NE(stage.out.str().find("kubectl baokeeper explain Stuck\n"), std::string::npos)
       << stage.out.str();
 }
 
 TEST_F(PluginCommands, PagesHaveAddressesOnceTheManualIsPublished) {
   there_is(ready_cluster());
   EXPECT_EQ(stage.run({"backup", "vault"}), kNotDone);
-  EXPECT_NE(stage.err.str().find(" docs/operations/backup.md\nin Baokeeper's source"),
+  EXPECT_NE(stage.err.str().find(R"("kubectl baokeeper explain operations/backup")"),
             std::string::npos)
       << stage.err.str();
   stage.err.str("");

@@ -79,16 +79,21 @@ TEST(PluginDoctor, NamesTheStorageClassThatDoesNotExist) {
 }
 
 TEST(PluginDoctor, ShowsASecurityRisk) {
-  kube::Object cluster = ready_cluster();
-  kube::make_at(cluster, {"status"})["conditions"] = list(
-      R"([{"type":"SecurityRisk","status":"True","reason":"AuditLogHasSecrets","message":"Audit device raw writes secrets."}])");
-  kube::json::array clusters;
-  clusters.emplace_back(cluster);
-  const auto found = look_at_clusters(clusters, nullptr, "", false);
-  const auto risk =
-      std::ranges::find(found, "SecurityRisk: Audit device raw writes secrets.", &Finding::words);
-  ASSERT_NE(risk, found.end());
-  EXPECT_EQ(risk->grade, Grade::Look);
+  const auto cluster = with_problems(ready_cluster(),
+                                     R"([{"reason":"AuditLogHasSecrets","class":"Notice",
+      "message":"Audit device raw writes secrets.","waysOut":[{"action":"RunBao","value":"audit disable raw"}]}])",
+                                     false);
+  const Finding risk = look_at_clusters({cluster}, nullptr, "", false).at(0);
+  EXPECT_EQ(risk.grade, Grade::Look);
+  EXPECT_TRUE(risk.words.ends_with("AuditLogHasSecrets: Audit device raw writes secrets."));
+  EXPECT_TRUE(
+      risk.way_out.contains("kubectl baokeeper exec vault -n team -- bao audit disable raw"));
+}
+
+TEST(PluginDoctor, DoesNotCallARevocationUnderWayBroken) {
+  const auto cluster = with_problems(
+      ready_cluster(), R"([{"reason":"Revoking","class":"Notice","waysOut":[{"action":"Wait"}]}])");
+  EXPECT_EQ(look_at_clusters({cluster}, nullptr, "", false).at(0).grade, Grade::Look);
 }
 
 TEST(PluginDoctor, SaysHowKubectlFailed) {
@@ -115,9 +120,10 @@ TEST(PluginDoctor, CallsAWithdrawnRightThatStillWorksBroken) {
   };
   EXPECT_TRUE(look("True", "InSync").empty());
   EXPECT_EQ(look("True", "LeftBehind").at(0).grade, Grade::Look);
-  const Finding revoking = look("False", "Revoking").at(0);
-  EXPECT_EQ(revoking.grade, Grade::Broken);
-  EXPECT_EQ(revoking.words, "OpenBaoConfiguration team/people, Revoking: write bob");
+  EXPECT_EQ(look("False", "Revoking").at(0).grade, Grade::Look);
+  const Finding failed = look("False", "RevocationFailed").at(0);
+  EXPECT_EQ(failed.grade, Grade::Broken);
+  EXPECT_EQ(failed.words, "OpenBaoConfiguration team/people, RevocationFailed: write bob");
 }
 
 }  // namespace doctor_test

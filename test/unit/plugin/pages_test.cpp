@@ -2,6 +2,7 @@
 // pods and what its servers say; NAME.txt is the page. BAOKEEPER_REWRITE=1 writes the pages anew.
 #include "doctor/findings.hpp"
 #include "output/status_page.hpp"
+#include "played_kubectl.hpp"
 
 #include "baokeeper/base/duration.hpp"
 
@@ -73,61 +74,65 @@ INSTANTIATE_TEST_SUITE_P(All, PluginPage, testing::ValuesIn(stories()), [](const
   return info.param.stem().string();
 });
 
-/// The cluster whose rolling upgrade has stopped, with these members of its status replaced.
-Object stopped_upgrade_with(std::string_view members) {
-  const auto story = kube::parse_or_null(read("test/unit/plugin/pages/upgrade_stopped.json"));
-  Object cluster = kube::object_at(story.as_object(), {"cluster"});
-  const auto replaced = kube::parse_or_null(members);
-  for (const auto& member : replaced.as_object()) {
-    cluster["status"].as_object()[member.key()] = member.value();
+Object story_cluster(const std::string& name) {
+  const auto story = kube::parse_or_null(read("test/unit/plugin/pages/" + name + ".json"));
+  return kube::object_at(story.as_object(), {"cluster"});
+}
+
+TEST(PluginViews, AllFollowTheOperatorsOrder) {
+  const Object cluster = story_cluster("quorum_lost");
+  const auto first = testing::AllOf(HasSubstr("QuorumLost: Only 1 of 3"), HasSubstr("Down"));
+  EXPECT_THAT(status_list({cluster}, "", false, {}, Style()), first);
+  const std::string doctor = findings_text(look_at_clusters({cluster}, nullptr, "", false), {});
+  EXPECT_THAT(doctor, testing::AllOf(first, HasSubstr("kubectl baokeeper recover vault -n team")));
+  EXPECT_THAT(doctor, Not(HasSubstr("baokeeper status")));
+}
+
+TEST(PluginViews, JsonHasTheListAndTheMembersThatAreMadeOfIt) {
+  const Object json = status_json({.cluster = story_cluster("quorum_lost")});
+  EXPECT_EQ(json.at("state"), "Down");
+  EXPECT_EQ(json.at("problems").at(0).at("waysOut").at(1).at("action"), "Recover");
+  EXPECT_EQ(json.at("warnings").at(1).at("reason"), "TLSCertificateExpiring");
+  EXPECT_THAT(std::string(kube::text_at(json, {"next"})), HasSubstr("baokeeper recover vault"));
+}
+
+TEST(PluginViews, CountTheManifestsThatAreNotShown) {
+  Seen seen{.cluster = ready_cluster()};
+  seen.manifests.failing.assign(7, {"OpenBaoAccess shop/web", "AccessInvalid", "No.", ""});
+  EXPECT_THAT(
+      status_page(seen, {}),
+      testing::AllOf(HasSubstr(": Warning, 7 manifests not Ready, "), HasSubstr("\n2 more ")));
+}
+
+TEST(PluginViews, TakeNoLabelOfAServerThatHasEndedForTrue) {
+  const auto pods = kube::parse_or_null(R"([{
+      "metadata": {"name": "vault-0", "labels": {"openbao.org/component": "openbaocluster",
+                                                "openbao-active": "true", "openbao-sealed": "true"}},
+      "status": {"phase": "Running",
+                 "containerStatuses": [{"name": "openbao", "state": {"terminated": {}}}]}}])");
+  const Server server = servers_of(ready_cluster(), pods.as_array(), {}).at(0);
+  EXPECT_EQ(server.role, "-");
+  EXPECT_EQ(server.state, "not running");
+}
+
+TEST(PluginViews, AWaitEndsWithTheWaysOut) {
+  for (const auto& [name, command] :
+       {std::pair("upgrade_stopped", "upgrade retry vault -n team"),
+        {"promotion_waits", "upgrade promote vault -n team"},
+        {"restore_unknown", "annotate openbaorestore vault-restore"}}) {
+    Stage stage;
+    stage.kubectl.answer("get openbaoclusters", story_cluster(name));
+    EXPECT_EQ(stage.run({"status", "vault", "--wait"}), kNotDone) << name;
+    EXPECT_THAT(stage.out.str(), HasSubstr(command));
   }
-  return cluster;
 }
 
-TEST(PluginViews, AllPutALostQuorumBeforeAStoppedUpgrade) {
-  const Object cluster = stopped_upgrade_with(R"({
-    "workload": {"lastError": {"reason": "QuorumLost", "message": "Only 1 of 3 voters answers."}},
-    "conditions": [{"type": "Degraded", "status": "True", "reason": "QuorumLost",
-                    "message": "Only 1 of 3 voters answers. Also PodNotReady: It stopped."}]})");
-  EXPECT_THAT(next_step(cluster, view_of(cluster)),
-              testing::StartsWith("first do what QuorumLost"));
-  EXPECT_THAT(status_list({cluster}, "", false, {}, Style()), HasSubstr("Only 1 of 3 voters"));
-  EXPECT_THAT(findings_text(look_at_clusters({cluster}, nullptr, "", false), {}),
-              HasSubstr("Only 1 of 3 voters"));
-}
-
-TEST(PluginViews, SayThatAPersonChoosesBetweenSitesThatHaveDiverged) {
-  const Object cluster = stopped_upgrade_with(R"({"upgrade": null,
-    "standby": {"phase": "Leading", "waitingReason": "SitesDiverged"},
-    "conditions": [{"type": "Degraded", "status": "True", "reason": "QuorumLost"}]})");
-  const std::string next = next_step(cluster, view_of(cluster));
-  EXPECT_THAT(next, HasSubstr("which site's writes to keep"));
-  EXPECT_THAT(next, Not(HasSubstr("recover")));
-}
-
-TEST(PluginViews, OfferNoRecoveryOfAStandbyThatHasNeverHadData) {
-  for (const bool has_data : {true, false}) {
-    Object cluster = stopped_upgrade_with(R"({"upgrade": null, "standby": {"phase": "Joining"},
-      "conditions": [{"type": "Degraded", "status": "True", "reason": "PrimaryUnreachable"}]})");
-    cluster["status"].as_object()["initialized"] = has_data;
-    EXPECT_THAT(next_step(cluster, view_of(cluster)),
-                HasSubstr(has_data ? "baokeeper recover" : "spec.standby.peer"));
-  }
-}
-
-TEST(PluginViews, AskForNoRetryOfAnUpgradeThatBeginsAgainByItself) {
-  for (const std::string_view members : {
-           R"({"upgrade": {"phase": "Preflight", "fromVersion": "2.6.2", "targetVersion": "2.7.2",
-               "checks": [{"name": "PodsReady", "verdict": "Refused"}],
-               "failure": {"reason": "ClusterNotReady"}}})",
-           R"({"upgrade": null, "blueGreen": {"phase": "Idle",
-               "checks": [{"name": "PodsReady", "verdict": "Refused"}],
-               "failedTarget": {"version": "2.7.2", "reason": "ClusterNotReady"}}})"}) {
-    const Object cluster = stopped_upgrade_with(members);
-    const std::string next = next_step(cluster, view_of(cluster));
-    EXPECT_THAT(next, HasSubstr("by itself when check PodsReady passes"));
-    EXPECT_THAT(next, Not(HasSubstr("retry")));
-  }
+TEST(PluginViews, AWaitDoesNotEndWithAProblemFromBeforeTheLastEdit) {
+  Object cluster = story_cluster("upgrade_stopped");
+  kube::make_at(cluster, {"metadata"})["generation"] = 99;
+  Stage stage;
+  stage.kubectl.answer("get openbaoclusters", cluster);
+  EXPECT_EQ(stage.run({"status", "vault", "--wait", "--timeout=5s"}), kTimedOut);
 }
 
 }  // namespace pages_test

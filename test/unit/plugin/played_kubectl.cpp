@@ -33,4 +33,25 @@ kube::Object ready_cluster() {
   return kube::object_at(kube::parse_or_null(text.str()).as_object(), {"cluster"});
 }
 
+kube::Object with_problems(kube::Object cluster, std::string_view problems, bool degraded) {
+  const auto list = kube::parse_or_null(problems);
+  const auto reason = list.at(0).at("reason");
+  kube::Object& status = kube::make_at(cluster, {"status"});
+  status["problems"] = list;
+  status["reason"] = reason;
+  for (auto& condition : status["conditions"].as_array()) {
+    if (degraded && condition.at("type") == "Degraded") {
+      condition.as_object()["status"] = "True";
+      condition.as_object()["reason"] = reason;
+    }
+  }
+  return cluster;
+}
+
+kube::Object without_list(kube::Object cluster) {
+  kube::make_at(cluster, {"status"}).erase("problems");
+  kube::make_at(cluster, {"status"}).erase("reason");
+  return cluster;
+}
+
 }  // namespace baokeeper::plugin

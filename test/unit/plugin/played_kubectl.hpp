@@ -117,4 +117,9 @@ Answer forbidden(const std::string& verb, const std::string& resource);
 /// A cluster that is Ready, as the API server shows one.
 kube::Object ready_cluster();
 
+/// With this JSON as status.problems, and condition Degraded if `degraded`.
+kube::Object with_problems(kube::Object cluster, std::string_view problems, bool degraded = true);
+/// As an operator of an earlier release leaves it.
+kube::Object without_list(kube::Object cluster);
+
 }  // namespace baokeeper::plugin

@@ -140,20 +140,15 @@ TEST(PluginWatched, DoctorSaysWhatAllNamespacesAmountTo) {
 }
 
 TEST(PluginOlderServers, AreShownWithTheCommandThatRenewsThem) {
-  const std::string words = "They are vault-0, vault-read-0. Run: kubectl baokeeper restart vault";
-  Object cluster = ready_cluster();
-  array& conditions = kube::make_at(cluster, {"status"})["conditions"].as_array();
-  const auto is_restarting = [](const auto& one) { return one.at("type") == "Restarting"; };
-  conditions.erase(std::remove_if(conditions.begin(), conditions.end(), is_restarting),
-                   conditions.end());
-  conditions.emplace_back(Object{{"type", "Restarting"},
-                                 {"status", "False"},
-                                 {"reason", "NewerTemplateWaits"},
-                                 {"message", words}});
+  const Object cluster = with_problems(ready_cluster(),
+                                       R"([{"reason":"NewerTemplateWaits","class":"Notice",
+      "message":"They are vault-0, vault-read-0.","waysOut":[{"action":"Restart"}]}])",
+                                       false);
+  const auto told = AllOf(HasSubstr("They are vault-0, vault-read-0."),
+                          HasSubstr("kubectl baokeeper restart vault"));
   const Answer ours = listed({installed("team")});
-  EXPECT_THAT(said(ours, {"status", "vault"}, cluster),
-              AllOf(HasSubstr(words), HasSubstr(": Ready,")));
-  EXPECT_THAT(said(ours, {"doctor"}, cluster), HasSubstr("look team/vault " + words));
+  EXPECT_THAT(said(ours, {"status", "vault"}, cluster), AllOf(told, HasSubstr(": Ready,")));
+  EXPECT_THAT(said(ours, {"doctor"}, cluster), AllOf(told, HasSubstr("look team/vault ")));
   EXPECT_THAT(said(ours, {"status"}, cluster), HasSubstr("pods of an older operator"));
   EXPECT_THAT(said(ours, {"status"}), Not(HasSubstr("older")));
 }

@@ -1,7 +1,11 @@
 #include "standing.hpp"
 
+#include "../../output/ways_out.hpp"
+#include "../../view.hpp"
+
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/schema/paths.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <algorithm>
 
@@ -42,6 +46,14 @@ std::string_view news_of(BlueGreenPhase phase) {
 }
 
 std::vector<std::string> troubles_of(const kube::Object& cluster) {
+  const auto problems = problems_of(cluster);
+  if (!problems.empty() && !problems.front().ways.empty()) {
+    const api::RankedProblem& first = problems.front();
+    if (!holds(cluster, "Degraded") && !holds(cluster, "Stalled")) {
+      return {};
+    }
+    return {as_sentence(first.message) + "\nnext: " + ways_text(first, kube::key_of(cluster), "")};
+  }
   std::vector<std::string> troubles;
   for (const auto& entry : kube::array_at(cluster, {"status", "conditions"})) {
     const auto* condition = entry.if_object();

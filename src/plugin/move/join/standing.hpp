@@ -14,7 +14,7 @@ struct Standing {
   Kind kind = Kind::Working;
   std::string news;                   // what happens in this phase; "" before the first
   std::string waiting_for;            // never empty
-  std::vector<std::string> troubles;  // the messages of Degraded and Stalled
+  std::vector<std::string> troubles;  // why it is Degraded or Stalled, with the ways out
   bool shamir = false;
   std::string no_way_back;  // why; "" while there is one
 };
