@@ -7,7 +7,6 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <algorithm>
 
@@ -103,18 +102,6 @@ void look_at_storage(const Object& cluster,
        choice});
 }
 
-/// To do without them is allowed, so the operator reports nothing.
-void look_at_backups(const Object& cluster, const std::string& subject, Findings& found) {
-  if (!at(cluster, schema::kOpenBaoCluster.spec.backup).is_object() &&
-      text_at(cluster, schema::kOpenBaoCluster.spec.profile) == "Hardened") {
-    found.push_back({Grade::Look,
-                     subject,
-                     "has no backups: what is lost with its volumes is lost.",
-                     "Set spec.backup; " + manual_page("docs/operations/backup.md") +
-                         " has an example for each object store."});
-  }
-}
-
 /// The field acts again when the cluster loses its volumes, and should then find its own backups.
 void look_at_restore_from(const Object& object, const std::string& subject, Findings& found) {
   const auto cluster = api::parse_cluster(object);
@@ -182,7 +169,6 @@ Findings look_at_clusters(const kube::json::array& clusters,
     if (storage_classes != nullptr) {
       look_at_storage(cluster, subject, *storage_classes, found);
     }
-    look_at_backups(cluster, subject, found);
     look_at_restore_from(cluster, subject, found);
   }
   return found;
