@@ -147,7 +147,7 @@ std::vector<std::string_view> similar_topics(std::string_view typed) {
   std::vector<std::pair<std::size_t, std::string_view>> close;
   for (const auto topic : all_topics()) {
     const std::string name = lower(topic);
-    const std::size_t distance = edit_distance(wanted, name);
+    const std::size_t distance = name.ends_with("/" + wanted) ? 0 : edit_distance(wanted, name);
     if (distance <= 1 + wanted.size() / 5 || (wanted.size() > 2 && name.contains(wanted))) {
       close.emplace_back(distance, topic);
     }
