@@ -91,7 +91,7 @@ bool Advice::wants(const api::RankedProblem& problem, const api::WayOut& way) co
     return way.subject.empty() && problem.reason != "PrimaryUnreachable" &&
            problem.reason != "SitesDiverged";
   }
-  const bool gives_up_edit = way.action == Remedy::Rollback || way.subject == "spec.version";
+  const bool gives_up_edit = way.action == Remedy::Rollback || way.action == Remedy::EditSpec;
   const bool may_retry = std::ranges::count(problem.ways, Remedy::Retry, &api::WayOut::action) > 0;
   return !(trusts_spec && gives_up_edit && may_retry && way != problem.ways.front());
 }
@@ -178,12 +178,7 @@ bool Advice::take(const api::RankedProblem& problem, const api::WayOut& way) {
       if (way.value.empty()) {
         return repair(problem, way);
       }
-      if (kube::Object patch = patch_of(way.subject, way.value); patch.contains("version")) {
-        patch["image"] = nullptr;
-        desk_.edit(std::move(patch));
-      } else {
-        desk_.edit(std::move(patch));
-      }
+      desk_.edit(patch_of(way.subject, way.value));
       break;
     case Remedy::Annotate:
       if (way.subject == api::kAcknowledgeLossAnnotation) {

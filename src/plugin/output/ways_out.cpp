@@ -77,7 +77,7 @@ Instruction spec_edit(const api::WayOut& way, const Addressee& to) {
   kube::json::value patch = kube::parse_or_null(way.value);
   const bool removes = way.value == "null";
   // A merge patch cannot name one item of a list.
-  if ((patch.is_null() && !removes) || !field.starts_with("spec.") ||
+  if ((patch.is_null() && !removes) || (field != "spec" && !field.starts_with("spec.")) ||
       field.find_first_of("[ ,") != std::string::npos) {
     const std::string words = removes             ? "remove " + field
                               : way.value.empty() ? "edit " + field
