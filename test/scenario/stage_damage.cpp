@@ -193,7 +193,7 @@ std::string Stage::fill(Arguments& arguments) {
   return {};
 }
 
-/// room-for POD MEMORY: no node has more left for it.
+/// room-for POD MEMORY: no node has more left for it. POD may end with "*".
 std::string Stage::room_for(Arguments& arguments) {
   std::string pod, memory;
   arguments >> pod >> memory;

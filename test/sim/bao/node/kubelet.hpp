@@ -62,8 +62,9 @@ class Kubelet {
   std::set<std::string> never_end;
   /// Whether there is a volume for a claim. Empty: for each.
   std::function<bool(const kube::Object& claim)> provides;
-  /// How much memory the nodes have left for these pods, by name ("1Gi").
+  /// How much memory the nodes have left for these pods, by name ("1Gi"). It may end with "*".
   std::map<std::string, std::string> room;
+  bool has_room(const kube::Object& pod) const;
   /// How much memory the servers of these pods need, by name: one with a lower limit is killed for
   /// it a second after its start.
   std::map<std::string, std::string> needed;

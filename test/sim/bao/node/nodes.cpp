@@ -38,6 +38,7 @@ Nodes::Nodes(
       jobs_(jobs) {
   kubelet_.nodes = this;
   jobs_.is_silent = [this](const std::string& node) { return is_silent(node); };
+  jobs_.has_room = [this](const kube::Object& pod) { return kubelet_.has_room(pod); };
   fleet_.on_change([this](Server&) {
     for (const auto& [name, worker] : workers_) {
       if (worker.silent_since && !worker.tainted) {

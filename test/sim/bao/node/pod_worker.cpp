@@ -143,17 +143,23 @@ async::Task<void> PodWorker::live() {
   co_await finish();
 }
 
-bool PodWorker::fits() const {
-  const std::string name = kube::key_of(pod_).name;
-  const auto room = kubelet_.room.find(name);
+bool Kubelet::has_room(const kube::Object& pod) const {
+  const std::string name = kube::key_of(pod).name;
+  const auto left = std::ranges::find_if(room, [&name](const auto& entry) {
+    const std::string& pods = entry.first;
+    return pods.ends_with('*') ? name.starts_with(pods.substr(0, pods.size() - 1)) : name == pods;
+  });
   double asked = 0;
-  for (const auto& entry : kube::array_at(pod_, {"spec", "containers"})) {
+  for (const auto& entry : kube::array_at(pod, {"spec", "containers"})) {
     const auto memory =
         parse_quantity(kube::text_at(entry.as_object(), {"resources", "requests", "memory"}));
     asked += memory.ok() ? *memory : 0;
   }
-  return !kubelet_.unschedulable.contains(name) &&
-         (room == kubelet_.room.end() || asked <= parse_quantity(room->second).value());
+  return left == room.end() || asked <= parse_quantity(left->second).value();
+}
+
+bool PodWorker::fits() const {
+  return !kubelet_.unschedulable.contains(kube::key_of(pod_).name) && kubelet_.has_room(pod_);
 }
 
 bool PodWorker::runs_out_of_memory(const std::map<std::string, std::string>& needs) const {

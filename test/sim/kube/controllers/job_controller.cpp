@@ -163,7 +163,7 @@ void JobController::start_pod(const Object& job, int attempt) {
   metadata["name"] = ref.key.name;
   metadata["namespace"] = ns;
   metadata["ownerReferences"] = json::array{controller_reference(job)};
-  const auto ends = outcome ? outcome(job, attempt) : std::nullopt;
+  const auto ends = outcome && (!has_room || has_room(pod)) ? outcome(job, attempt) : std::nullopt;
   if (ends) {
     kube::make_at(metadata, {"annotations"})[kPlayedAnnotation] = "";
   }

@@ -34,6 +34,8 @@ class JobController final : public Controller {
   std::function<std::optional<JobOutcome>(const Object& job, int attempt)> outcome;
   /// Whether that node reports nothing, so that no pod ends there. May be empty.
   std::function<bool(const std::string& node)> is_silent;
+  /// A pod for which no node has room gets no outcome, and is left to the scheduler. May be empty.
+  std::function<bool(const Object& pod)> has_room;
   /// A pod that is deleted has failed, and its Job fails only when no pod is Terminating any more.
   /// Off, such a pod just gets a successor.
   bool counts_deleted_pods = false;
