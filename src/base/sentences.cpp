@@ -75,4 +75,27 @@ std::string as_sentence(std::string_view words) {
   return std::string(words.substr(0, last + 1)) + (ends ? "" : ".");
 }
 
+std::string abridged(std::string_view text, std::size_t limit) {
+  constexpr std::string_view kCut = "...";
+  if (text.size() <= limit) {
+    return std::string(text);
+  }
+  if (limit <= kCut.size()) {
+    return {};
+  }
+  if (const auto stop = text.rfind(". ", limit - 1); stop != std::string_view::npos) {
+    return std::string(text.substr(0, stop + 1));
+  }
+  std::size_t end = text.rfind(' ', limit - kCut.size());
+  if (end == std::string_view::npos) {
+    const auto is_inside_character = [](char c) {
+      return (static_cast<unsigned char>(c) & 0xC0) == 0x80;
+    };
+    for (end = limit - kCut.size(); end > 0 && is_inside_character(text[end]);) {
+      --end;
+    }
+  }
+  return std::string(text.substr(0, end)).append(kCut);
+}
+
 }  // namespace baokeeper

@@ -17,4 +17,7 @@ bool begins_command(std::string_view text);
 /// With a full stop where the words, which are somebody else's, have none.
 std::string as_sentence(std::string_view words);
 
+/// At most `limit` bytes of the text: its first sentences, or else its first words and "...".
+std::string abridged(std::string_view text, std::size_t limit);
+
 }  // namespace baokeeper
