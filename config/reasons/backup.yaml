@@ -11,7 +11,7 @@ reasons:
     means: A backup Job is running.
   BackupBlocked:
     under: [BackingUp=False, Degraded=True, Event]
-    means: &BackupBlocked No backup can start, or the last one failed. `status.backup` has the reason. Degraded reports it once [retries](../operations/backup.md#when-it-fails) have not helped, or cannot.
+    means: &BackupBlocked No backup can start, the pod of its Job does not, or the last one failed. `status.backup` has the reason. Degraded reports a failure once [retries](../operations/backup.md#when-it-fails) have not helped, or cannot.
     do: &BackupBlocked-do See [the runbook](../recovery/snapshot-failed.md).
   BackupFailed:
     under: [BackingUp=False, Degraded=True, Event]
@@ -28,14 +28,14 @@ reasons:
   OtherDataInStore:
     under: [Degraded=True, Event, status.backup.restoreTest]
     means: The store has snapshots of other data under this cluster's name. Probably the cluster was lost and created again, and is empty. Those snapshots are never deleted, and restore tests wait.
-    do: "[Get that data back, or keep the new data](../recovery/other-data.md)."
+    do: "[Get that data back, or keep the new data](../recovery/other-data.md). If the namespace was lost too, the seal key is new, and a plain restore does not open that data."
   BackupStoreShared:
     under: [Degraded=True, Event]
     means: Another cluster with the same namespace and name has begun to store snapshots in the same place. Neither deletes the other's, but `latest` cannot choose between them.
     do: "[Give one of them another `pathPrefix`](../recovery/other-data.md#two-clusters-in-one-place)."
   BackupWaits:
     under: [Event]
-    means: The Job has not started after a minute.
+    means: The Job has not started after 30 s.
   BackupMissed:
     under: [Event]
     means: A backup did not start within `startingDeadlineSeconds`.
@@ -92,27 +92,27 @@ reasons:
     means: *BackupSecretMissing
     do: *BackupSecretMissing-do
   BackupJobNotScheduled:
-    under: [status.backup]
-    means: &BackupJobNotScheduled The Job did not start within ten minutes.
-    do: &BackupJobNotScheduled-do If its pod was refused, see [quotas](../production.md#quotas-and-limitranges).
+    under: [status.backup, OpenBaoRestore, Degraded=True, Event]
+    means: &BackupJobNotScheduled No node takes the Job's pod, its image cannot be pulled, or Kubernetes refuses it. That is a problem after 30 s, and the Job is given up after ten minutes.
+    do: &BackupJobNotScheduled-do Make room, or correct `spec.jobResources`, `spec.scheduling` or the image. After an edit of the cluster's spec the operator makes the Job anew. If its pod was refused, see [quotas](../production.md#quotas-and-limitranges).
   BackupImageUnavailable:
-    under: [status.backup]
+    under: [status.backup, OpenBaoRestore, Degraded=True, Event]
     means: *BackupJobNotScheduled
     do: *BackupJobNotScheduled-do
   BackupJobCannotStart:
-    under: [status.backup]
+    under: [status.backup, OpenBaoRestore, Degraded=True, Event]
     means: *BackupJobNotScheduled
     do: *BackupJobNotScheduled-do
   RestoreJobNotScheduled:
-    under: [OpenBaoRestore]
+    under: [OpenBaoRestore, Degraded=True, Event]
     means: *BackupJobNotScheduled
     do: *BackupJobNotScheduled-do
   RestoreImageUnavailable:
-    under: [OpenBaoRestore]
+    under: [OpenBaoRestore, Degraded=True, Event]
     means: *BackupJobNotScheduled
     do: *BackupJobNotScheduled-do
   RestoreJobCannotStart:
-    under: [OpenBaoRestore]
+    under: [OpenBaoRestore, Degraded=True, Event]
     means: *BackupJobNotScheduled
     do: *BackupJobNotScheduled-do
   BackupJobRefused:

@@ -68,7 +68,7 @@ reasons:
   MoveCompleted:
     under: [MovingIn=False, Event]
     means: The old servers have left Raft.
-    do: Stop them, revoke the token, and delete its Secret.
+    do: Stop them, revoke the token (`bao token revoke`), and delete its Secret. After a move from a Shamir seal, make new recovery keys with `bao operator rotate-keys -target=recovery`.
   MoveTakenBack:
     under: [MovingIn=False, Event]
     means: The old servers serve as before.

@@ -81,6 +81,10 @@ classes:
               VersionsDiffer, SealsDiffer, UnsealKeysMissing, UnsealKeysRefused, AuditDevicesDiffer, MoveFromRemoved,
               MountUnreachable, TokenReviewNotAllowed]
   - reasons: [ReplacementFailed, DataDoesNotFit]
+  # A restore has the lock, and the pod of its Job, or of the snapshot before it, does not start.
+  - reasons: [RestoreJobNotScheduled, RestoreImageUnavailable, RestoreJobCannotStart, BackupJobNotScheduled, BackupImageUnavailable,
+              BackupJobCannotStart]
+    explains: [BackupBlocked]
   - reasons: [SettingsFail]
     explains: [RestartBlocked]
     ways: [EditSpec]
@@ -146,6 +150,7 @@ classes:
   - reasons: [RecoveryKitMissing, RecoveryKitOutdated, RecoveryKitUsed]
     ways: [TakeKit]
   - reasons: [MajorityOnOneNode, MajorityInOneZone]
+  - reasons: [RestoreTestBlocked, SwitchOverRefused]
   - reasons: [TooManyLeases, LeasesGrowing]
     ways: [ListLeases]
   - reasons: [IssuerExpired, CRLExpired, IssuerExpiring, CRLExpiring, SlowStart, AppArmorUnsupported, NoAddress, AuditLogHasSecrets,

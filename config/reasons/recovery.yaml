@@ -15,7 +15,7 @@ reasons:
     means: >-
       A restore, a move or a pod that cannot run holds the recovery up. On an OpenBaoRestore: Resume waits for the Job's pods to
       end, or for `spec.paused`.
-    do: Remove the cause, and it continues.
+    do: Remove the cause, and it continues. A pod that does not start is made anew after an edit of spec, such as of `spec.jobResources`. Removing annotation `openbao.org/recover` cancels the recovery.
   RecoveryPhase:
     under: [Event]
     means: The recovery reached this step.

@@ -136,7 +136,8 @@ reasons:
     means: The snapshot needs another seal key. Nothing was changed.
     do: >-
       [Give the servers that key](../operations/seals.md#older-snapshots). Forcing it [seals every
-      server](../recovery/sealed-by-restore.md).
+      server](../recovery/sealed-by-restore.md). If the snapshot is from before a seal change, set `spec.unseal` back to that seal first. If
+      its cluster was lost, [start from that cluster's recovery kit](../recovery/other-data.md).
   SealUnknown:
     under: [Job]
     means: The snapshot does not identify its seal key, so servers take it only with `force`.

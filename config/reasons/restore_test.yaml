@@ -54,7 +54,7 @@ reasons:
   NetworkPolicyNotEnforced:
     under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: The copy reached a forbidden port.
-    do: Use a network plugin that enforces egress rules.
+    do: Use a network plugin that enforces egress rules. `isolation.acceptRisk` skips the check, but a copy that is not isolated can drop database users and change passwords that the original uses.
   IsolationNotProven:
     under: [status.backup.restoreTest, OpenBaoRestore, status.rehearsal, Upgrading=False, Degraded=True]
     means: The canary did not start, or was not reached within 30 s.
@@ -76,10 +76,12 @@ reasons:
     means: *RestoreTestStarted
   RestoreTestFailed:
     under: [Event]
-    means: *RestoreTestStarted
+    means: The last restore test failed, so nothing proves that the backups can be restored. `status.backup.restoreTest.last` has the reason.
+    do: Put that right. The notice stays until a test passes.
   RestoreTestBlocked:
     under: [Event]
-    means: *RestoreTestStarted
+    means: A restore test is due and cannot start. The condition in `status.backup.restoreTest` has the reason.
+    do: Put that right, and the test starts.
   RestoreTestWithdrawn:
     under: [Event]
     means: *RestoreTestStarted

@@ -24,8 +24,8 @@ reasons:
     means: No server of the peer answers as leader. The link may be cut, or the primary gone.
     do: >-
       Check the link, and the name and CA in `spec.standby.peer`. Only if the primary is gone,
-      [promote the standby](../operations/standby.md#promote-the-standby). If both sites say this because both
-      were rejoined, [recover one of them](../operations/standby.md#the-old-primary-returns).
+      [promote the standby](../operations/standby.md#promote-the-standby). If this site has rejoined the other, and that one
+      leads no more, [recover the site whose data you keep](../operations/standby.md#the-old-primary-returns).
   StandbyLagging:
     under: [Degraded=True, Available=False, Ready=False]
     means: The standby is more than `spec.standby.maxLagSeconds` behind.
@@ -36,7 +36,7 @@ reasons:
   StandbyBlocked:
     under: [Degraded=True]
     means: A Secret is missing, the version is too old, a server does not join, or `spec.standby` was removed.
-    do: Make the edit in the message.
+    do: Make the edit in the message. If a server does not join, read its log, and delete its pod if `spec.standby.peer` was wrong when it started.
   StandbyLoginRefused:
     under: [Degraded=True]
     means: OpenBao does not accept this site's operator.
@@ -50,7 +50,8 @@ reasons:
       standby, [promote it first](../operations/standby.md#the-primary-loses-its-data).
   SwitchOverRefused:
     under: [Event]
-    means: A switch-over or rejoin could not begin. Nothing has changed.
+    means: A switch-over or rejoin could not begin, or a rejoin was taken back because the other site no longer led. No data has changed.
+    do: Remove the cause and ask again. To dismiss the notice, remove the annotation of the request.
   StandbyNotUpgraded:
     under: [Upgrading=False, Degraded=True, Event]
     means: The standby runs an earlier version than the upgrade's target, and could never lead again.

@@ -14,12 +14,12 @@ reasons:
     means: The servers have their new volumes. The message says what becomes of the old ones.
   ReplacementCancelled:
     under: [ReplacingVolumes=False, Event]
-    means: You took the edit or the request back. The servers keep their volumes, unless a single server had lost its own already.
+    means: You took the edit or the request back, or a recovery has given all servers new volumes meanwhile. Otherwise the servers keep their volumes, unless a single server had lost its own already.
   ReplacementFailed:
     under: [ReplacingVolumes=False, Degraded=True, Event]
     blocks_ready: true
     means: A replacement was refused, was rolled back, or has stopped. The message names the cause.
-    do: Remove the cause and ask again, or take the edit back.
+    do: Remove the cause and [ask again, or take the edit back](../operations/volumes.md#when-it-fails). A standby gets [new volumes by hand](../operations/volumes.md#standbys-and-read-replicas).
   DataDoesNotFit:
     under: [ReplacingVolumes=False, Upgrading=False, Degraded=True]
     means: The data needs more than `spec.storage.size`. A blue-green upgrade is rolled back with this reason when a new volume fills up.

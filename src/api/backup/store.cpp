@@ -1,10 +1,10 @@
 #include "baokeeper/api/backup/store.hpp"
 
 #include "baokeeper/api/backup/retry.hpp"
+#include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
@@ -64,24 +64,17 @@ std::optional<WallTime> chosen_by_restore_from(const Cluster& cluster) {
   return std::max(window_in_key(restored), window_in_key(ignored));
 }
 
-/// It ends where the command that keeps the present data belongs.
-std::string way_to_other_data(const Cluster& cluster, const std::string& key) {
-  const std::string restore = fmt::format(
-      "kubectl baokeeper restore {} -n {} --key {}", cluster.key.name, cluster.key.namespace_, key);
-  if (!backup_origin(cluster).empty()) {
-    return fmt::format(
-        "The store has newer backups under this cluster's name than the snapshot that "
-        "spec.restoreFrom has brought. To get their data, run {} and wait for it. After that, or "
-        "to keep the "
-        "present data: ",
-        restore);
-  }
+std::string about_other_data(const Cluster& cluster, const std::string& key) {
   return fmt::format(
-      "The store has backups of other data under this cluster's name, so this cluster may have "
-      "begun again empty. If the namespace was lost too, the seal key is new, and only the steps "
-      "in {1} get that data back. Otherwise: {0} --wait. To keep the present data instead: ",
-      restore,
-      manual_page("docs/recovery/other-data.md"));
+      "{} To get that data back: kubectl baokeeper restore {} -n {} --key {} --wait",
+      backup_origin(cluster).empty()
+          ? "The store has backups of other data under this cluster's name, so this cluster may "
+            "have begun again empty."
+          : "The store has newer backups of this cluster than the snapshot that spec.restoreFrom "
+            "has brought.",
+      cluster.key.name,
+      cluster.key.namespace_,
+      key);
 }
 
 }  // namespace
@@ -124,21 +117,22 @@ std::optional<Problem> other_data_problem(const Cluster& cluster) {
   if (!other || other_data_acknowledged(cluster) >= other->until) {
     return std::nullopt;
   }
-  const std::string acknowledge =
-      fmt::format("kubectl -n {} annotate --overwrite openbaocluster {} {}={}",
-                  cluster.key.namespace_,
-                  cluster.key.name,
-                  kAcknowledgeOtherDataAnnotation,
-                  format_rfc3339(other->until));
+  const WayOut look{Remedy::ListBackups, "", "", "To see what the store has"};
+  WayOut acknowledge{
+      Remedy::Annotate, std::string(kAcknowledgeOtherDataAnnotation), format_rfc3339(other->until)};
   if (other->newcomer) {
-    return Problem{kBackupStoreShared,
-                   fmt::format("Another cluster has stored snapshot {} under this cluster's name. "
-                               "If it still runs, give it another spec.backup.target.pathPrefix. "
-                               "Then: {}",
-                               other->key,
-                               acknowledge)};
+    acknowledge.when = "Once the other cluster is gone or has another prefix";
+    return Problem{
+        .reason = kBackupStoreShared,
+        .message = fmt::format("Another cluster has stored snapshot {} under this cluster's name. "
+                               "Give it another spec.backup.target.pathPrefix.",
+                               other->key),
+        .ways = {acknowledge, look}};
   }
-  return Problem{kOtherDataInStore, way_to_other_data(cluster, other->key) + acknowledge};
+  acknowledge.when = "Only to keep the present data instead";
+  return Problem{.reason = kOtherDataInStore,
+                 .message = about_other_data(cluster, other->key),
+                 .ways = {look, acknowledge}};
 }
 
 std::optional<Problem> store_problem(const BackupStatus& backup, bool reported) {
@@ -151,11 +145,21 @@ std::optional<Problem> store_problem(const BackupStatus& backup, bool reported) 
   if (!lasts && !reported) {
     return std::nullopt;
   }
-  return Problem{kBackupStoreUnusable,
-                 fmt::format("The test of spec.backup.target failed with {}, so the next backup "
-                             "would fail too: {} The operator tests again by itself.",
+  constexpr std::size_t kLongestCause = 200;
+  return Problem{
+      .reason = kBackupStoreUnusable,
+      .message = fmt::format("The test of spec.backup.target failed with {}: {}",
                              check->reason,
-                             as_sentence(check->message))};
+                             abridged(as_sentence(check->message), kLongestCause)),
+      .ways = is_stuck_job(check->reason)
+                  ? ways_to_start_job(check->reason, {})
+                  : std::vector<WayOut>{
+                        {Remedy::EditSpec, "spec.backup.target", "", "If the field is wrong"},
+                        {Remedy::Repair,
+                         "",
+                         "",
+                         "If the store or its Secret is at fault; the operator tests again by "
+                         "itself"}}};
 }
 
 }  // namespace baokeeper::api

@@ -9,7 +9,6 @@
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/schedule/schedule.hpp"
 
 #include <fmt/format.h>
@@ -154,11 +153,10 @@ std::set<std::string> changed_sources(const Cluster& cluster,
 std::string about_restored_data(const Cluster& cluster, bool same_store) {
   const auto from = restore_from(cluster);
   return fmt::format(
-      "The data is that of snapshot {}{}. If backups went to another bucket or prefix after that, "
-      "newer data is there: see {}.",
+      "The data is that of snapshot {}{}. If later backups went to another bucket or prefix, "
+      "newer data is there.",
       text_at(cluster.status, schema::kStatus.workload.restoreFrom.snapshotKey),
-      from && same_store ? " in bucket " + store_target(from->target).bucket : "",
-      manual_page("docs/operations/from-a-bucket.md#an-old-kit"));
+      from && same_store ? " in bucket " + store_target(from->target).bucket : "");
 }
 
 }  // namespace
@@ -176,25 +174,25 @@ std::string kit_annotation(const Cluster& cluster,
 }
 
 std::optional<Problem> kit_problem(const Cluster& cluster, const KitContents& contents) {
-  const std::string take =
-      fmt::format("{}, and keep it outside Kubernetes: kubectl baokeeper recovery-kit {} -n {}",
-                  gets_other_seal(cluster.status) ? " when the cluster is Ready again" : "",
-                  cluster.key.name,
-                  cluster.key.namespace_);
+  const std::string later =
+      gets_other_seal(cluster.status) ? " when the cluster is Ready again" : "";
+  const std::string take = later + ", and keep it outside Kubernetes.";
   const bool is_restored = !backup_origin(cluster).empty();
   if (cluster.annotation(kRecoveryKitAnnotation).empty()) {
-    return Problem{"RecoveryKitMissing",
-                   (is_restored ? about_restored_data(cluster, false) + " " : "") +
-                       "Nobody has taken a recovery kit, so the backups may be useless once this "
-                       "namespace is lost. Take one" +
-                       take};
+    return Problem{
+        "RecoveryKitMissing",
+        is_restored
+            ? about_restored_data(cluster, false) + " Otherwise take a recovery kit" + later + "."
+            : "Nobody has taken a recovery kit, so the backups may be useless once this "
+              "namespace is lost. Take one" +
+                  take};
   }
   const KitRecord record = read_kit_record(cluster);
   std::set<std::string> changed = changed_fields(cluster, record.parts);
   if (is_restored && changed.contains(kOriginPart)) {
     return Problem{"RecoveryKitUsed",
                    about_restored_data(cluster, !changed.contains(kTargetPart)) +
-                       " Otherwise take a new recovery kit" + take};
+                       " Otherwise take a new recovery kit" + later + "."};
   }
   if (record.parts.empty()) {
     return Problem{
@@ -210,11 +208,17 @@ std::optional<Problem> kit_problem(const Cluster& cluster, const KitContents& co
   if (changed.empty()) {
     return std::nullopt;
   }
-  return Problem{"RecoveryKitOutdated",
-                 fmt::format("Changed since the last recovery kit: {}. That kit may fail, or bring "
-                             "old data back. Take a new one{}",
-                             fmt::join(changed, ", "),
-                             take)};
+  constexpr std::size_t kMostNamed = 3;
+  const std::size_t more = changed.size() - std::min(changed.size(), kMostNamed);
+  return Problem{
+      "RecoveryKitOutdated",
+      fmt::format(
+          "Changed since the last recovery kit: {}{}. That kit may fail, or bring "
+          "old data back. Take a new one{}",
+          fmt::join(
+              changed.begin(), std::prev(changed.end(), static_cast<std::ptrdiff_t>(more)), ", "),
+          more == 0 ? "" : fmt::format(" and {} more", more),
+          take)};
 }
 
 std::optional<WallTime> snapshot_expected_since(const Cluster& cluster, WallTime now) {

@@ -1,6 +1,5 @@
 #include "baokeeper/api/volumes/replacement.hpp"
 
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/quantity.hpp"
 
 #include <fmt/format.h>
@@ -86,9 +85,8 @@ std::int64_t least_volume_bytes(std::int64_t data_bytes) {
 }
 
 std::string why_no_standby_replaces() {
-  return fmt::format(
-      "The servers of a standby have no votes to move, so they get new volumes by hand: {}.",
-      manual_page("docs/operations/volumes.md#standbys-and-read-replicas"));
+  return "The servers of a standby have no votes to move, so they get new volumes by hand, as "
+         "\"kubectl baokeeper explain ReplacementFailed\" describes.";
 }
 
 std::string replace_command(std::string_view ns, std::string_view name, std::string_view server) {

@@ -1,8 +1,10 @@
 #include "decide.hpp"
 
 #include "baokeeper/api/backup/retry.hpp"
+#include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/version.hpp"
 #include "baokeeper/schedule/decide_window.hpp"
 #include "baokeeper/schedule/schedule.hpp"
@@ -18,8 +20,8 @@ using StepKind = Step::Kind;
 using schedule::instant;
 using schedule::Instant;
 
-/// A new pod may wait this long for a node or its image without being in trouble.
-constexpr std::chrono::minutes kUsualStart{1};
+/// Of Kubernetes' words about a pod.
+constexpr std::size_t kLongestTrouble = 220;
 
 Step step(StepKind kind, Reason reason = {}, std::string message = {}) {
   Step made;
@@ -41,8 +43,10 @@ Step decide_stuck(const api::ActiveBackup& active,
                   SnapshotVerdict verdict) {
   const WallTime end = active.started_at + kSnapshotStartPatience;
   if (seen.now < end) {
-    Step waiting = step(StepKind::Wait, std::move(verdict.reason), std::move(verdict.message));
-    const WallTime told = active.started_at + kUsualStart;
+    Step waiting = step(StepKind::Wait,
+                        std::move(verdict.reason),
+                        abridged(as_sentence(verdict.message), kLongestTrouble));
+    const WallTime told = active.started_at + api::kUsualJobStart;
     waiting.stuck = seen.now >= told;
     waiting.until = waiting.stuck ? end : told;
     return waiting;
@@ -73,6 +77,22 @@ Step decide_running(const api::ActiveBackup& active, const Observation& seen) {
   return step(StepKind::Fail, std::move(verdict.reason), std::move(verdict.message));
 }
 
+/// The upgrade makes that Job and gives it up. It is a backup all the same, so status.backup says
+/// why it does not start.
+Step decide_upgrade_job(const Record& record, const UpgradeJob& job, WallTime now) {
+  const WallTime told = job.started_at + api::kUsualJobStart;
+  if (job.verdict.kind == SnapshotVerdict::Kind::Stuck && now >= told) {
+    return step(StepKind::Blocked,
+                job.verdict.reason,
+                abridged(as_sentence(job.verdict.message), kLongestTrouble));
+  }
+  const auto& blocked = record.backup.blocked;
+  Step waiting =
+      step(blocked && api::is_stuck_job(blocked->reason) ? StepKind::Unblock : StepKind::Wait);
+  waiting.until = now < told ? std::optional(told) : std::nullopt;
+  return waiting;
+}
+
 /// What is in the way of a backup that is due; Idle when nothing is.
 Step decide_obstacle(const Record& record, const Observation& seen) {
   const auto blocked = [](Reason reason, std::string message) {
@@ -101,8 +121,7 @@ Step decide_obstacle(const Record& record, const Observation& seen) {
     const bool stands = seen.spec_refused && seen.blocker->reason == "UpgradeInProgress";
     return blocked(seen.blocker->reason,
                    seen.blocker->message() +
-                       (stands ? " The upgrade waits until the refused field of spec is corrected "
-                                 "(see condition Degraded). Backups go on after it."
+                       (stands ? " It waits until the refused field of spec is corrected."
                                : " Backups go on afterwards."));
   }
   if (record.lock && record.lock->holder != api::kBackupHolder &&
@@ -246,6 +265,12 @@ Step decide(const Record& record, const Observation& seen) {
   }
   if (record.lock && record.lock->holder == api::kBackupHolder) {
     return step(StepKind::Release);
+  }
+  if (seen.upgrade_job) {
+    return decide_upgrade_job(record, *seen.upgrade_job, seen.now);
+  }
+  if (record.backup.blocked && api::is_stuck_job(record.backup.blocked->reason)) {
+    return step(StepKind::Unblock);
   }
   return decide_idle(record, seen);
 }

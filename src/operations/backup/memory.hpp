@@ -10,7 +10,6 @@ namespace baokeeper::operations::backup {
 struct Memory {
   std::string uid;                // of the OpenBaoCluster
   std::set<std::string> created;  // Jobs and accounts whose creation was answered to this process
-  std::string told_stuck;         // the Job of which an Event has said that it does not start
 };
 
 }  // namespace baokeeper::operations::backup

@@ -142,7 +142,15 @@ Record next_status(const Record& record,
   Record next = record;
   switch (step.kind) {
     case StepKind::Idle:
+      break;
     case StepKind::Wait:
+      if (auto& active = next.backup.active) {
+        active->waiting_reason = step.stuck ? step.reason : Reason();
+        active->waiting_for = step.stuck ? step.message : "";
+      }
+      break;
+    case StepKind::Unblock:
+      next.backup.blocked.reset();
       break;
     case StepKind::Blocked:
       block(next.backup, step.reason, step.message, seen.now);

@@ -25,6 +25,12 @@ struct RestoreView {
   bool operator==(const RestoreView&) const = default;
 };
 
+/// The Job that takes the snapshot before an upgrade.
+struct UpgradeJob {
+  WallTime started_at{};
+  SnapshotVerdict verdict;
+};
+
 struct Observation {
   std::string namespace_;
   std::string cluster;
@@ -51,6 +57,7 @@ struct Observation {
   std::string other_job;
   /// Of the backup that runs.
   SnapshotJobReading snapshot;
+  std::optional<UpgradeJob> upgrade_job;
 };
 
 }  // namespace baokeeper::operations::backup

@@ -24,6 +24,7 @@ struct Step {
     Idle,      // nothing to do until something changes, or `until`
     Wait,      // for the Job
     Blocked,   // one is due, and something is in its way
+    Unblock,   // the Job of the snapshot before an upgrade is not stuck any more
     Schedule,  // keep `window` and `hash`; a window that was given up is in `missed`
     Act,
     Retarget,  // spec.backup.target has changed before the Job was made

@@ -3,11 +3,14 @@
 #include "missing_since.hpp"
 
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
 namespace baokeeper::operations::backup {
 namespace {
+
+constexpr std::size_t kLongestNote = 300;
 
 void tell_succeeded(const Teller& teller,
                     const job::SnapshotReport& report,
@@ -69,8 +72,13 @@ void tell(const Teller& teller,
     teller.event("BackupStarted",
                  fmt::format("A {} backup begins: Job {}.", is.active->type, is.active->job));
   }
+  if (is.active && was.active && !is.active->waiting_reason.empty() &&
+      was.active->waiting_reason.empty()) {
+    teller.warn("BackupWaits", is.active->waiting_reason + ": " + is.active->waiting_for);
+  }
   if (is.blocked && (!was.blocked || was.blocked->reason != is.blocked->reason)) {
-    teller.warn("BackupBlocked", is.blocked->reason + ": " + is.blocked->message);
+    teller.warn("BackupBlocked",
+                abridged(is.blocked->reason + ": " + is.blocked->message, kLongestNote));
   }
   if (step.kind == Step::Kind::Schedule && step.missed) {
     teller.warn(step.reason, step.message);
@@ -80,7 +88,8 @@ void tell(const Teller& teller,
       tell_succeeded(teller, *seen.snapshot.report, is);
     } else {
       teller.audit("BackupFailed", {{"reason", is.last_failure_reason}});
-      teller.warn("BackupFailed", is.last_failure_reason + ": " + is.last_failure_message);
+      teller.warn("BackupFailed",
+                  abridged(is.last_failure_reason + ": " + is.last_failure_message, kLongestNote));
       teller.count("openbao_backup_failure_total");
     }
   }

@@ -4,6 +4,7 @@
 #include "../refused_fields.hpp"
 #include "../restore/history.hpp"
 #include "../snapshot/ask_snapshot.hpp"
+#include "../snapshot/gate.hpp"
 #include "../snapshot/make_snapshot_job.hpp"
 #include "decide.hpp"
 #include "memory.hpp"
@@ -11,6 +12,7 @@
 #include "observation.hpp"
 #include "tell.hpp"
 
+#include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/restore.hpp"
@@ -41,6 +43,20 @@ std::string other_job(const kube::Store& store, const api::Cluster& cluster) {
     }
   }
   return {};
+}
+
+std::optional<UpgradeJob> upgrade_job(const kube::Store& store,
+                                      const api::Cluster& cluster,
+                                      const Record& record) {
+  const SnapshotGate gate = record.upgrade      ? gate_of(*record.upgrade)
+                            : record.blue_green ? gate_of(*record.blue_green)
+                                                : SnapshotGate{};
+  if (!is_under_way(gate.snapshot)) {
+    return std::nullopt;
+  }
+  const auto order = order_under_way(gate);
+  return UpgradeJob{gate.snapshot->started_at.value_or(gate.phase_started_at),
+                    judge_snapshot(order, read_stored_snapshot_job(store, cluster, order, false))};
 }
 
 /// What `cluster` and its objects in `store` say. What has to be asked (`restore`, `secret`,
@@ -86,6 +102,8 @@ Observation observe(const kube::Store& store,
     seen.snapshot = read_stored_snapshot_job(store, cluster, order, created);
   } else if (record.lock && record.lock->holder == api::kBackupHolder) {
     seen.other_job = other_job(store, cluster);
+  } else if (seen.spec) {
+    seen.upgrade_job = upgrade_job(store, cluster, record);
   }
   return seen;
 }
@@ -161,7 +179,8 @@ class BackupTurn final : public ClusterTurn {
 bool waits_for_edit(const Step& step) { return step.reason == api::kBackupFieldRefused; }
 
 bool needs_answers(const Step& step) {
-  return (step.kind == Step::Kind::Blocked && !waits_for_edit(step)) ||
+  return (step.kind == Step::Kind::Blocked && !waits_for_edit(step) &&
+          !api::is_stuck_job(step.reason)) ||
          (step.kind == Step::Kind::Act && step.act == Act::Begin);
 }
 
@@ -206,10 +225,6 @@ void BackupTurn::tell(bool stored) {
   const Teller teller(services_, *cluster_, api::kBackupOperation);
   if (stored) {
     backup::tell(teller, step_, record_, next_, seen_);
-  }
-  if (step_.stuck && memory_.told_stuck != record_.backup.active->job) {
-    memory_.told_stuck = record_.backup.active->job;
-    teller.warn("BackupWaits", step_.reason + ": " + step_.message + ".");
   }
   measure(teller, next_);
 }

@@ -52,6 +52,10 @@ struct JobReading {
 
   /// Nothing more will come of it.
   bool over() const;
+  /// Its pod does not start, so far.
+  bool stuck() const {
+    return kind == Kind::NeverScheduled || kind == Kind::CannotPull || kind == Kind::CannotStart;
+  }
 };
 
 /// `job`: the object of that name, or null. `pods`: any pods; only those that the Job controls are

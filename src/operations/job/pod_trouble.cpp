@@ -33,7 +33,8 @@ bool one_of(std::string_view word, const std::array<std::string_view, kSize>& wo
 }
 
 std::string with_words(std::string sentence, std::string_view reason, std::string_view message) {
-  const auto words = message.empty() ? reason : message;
+  auto words = message.empty() ? reason : message;
+  words = words.substr(0, words.find_last_not_of(". \n") + 1);  // callers end the sentence
   return words.empty() ? sentence : sentence + ": " + std::string(words);
 }
 

@@ -107,10 +107,10 @@ Step decide_syncing(const MoveInStatus& status, const Observation& seen) {
     return note(Note::Synced, "Every new server has all data.");
   }
   if (!status.promotion_approved_at) {
-    return wait(kPromotion,
-                "The new servers have all data and wait for your decision. Set "
-                "spec.upgrade.requests.promote to a new value, and they take over; clients need "
-                "not change anything yet. Or set requests.rollback to remove them.");
+    return wait(
+        kPromotion,
+        "The new servers have all data and wait for your decision. Promote them, and they take "
+        "over; clients need not change anything yet.");
   }
   return advance(BlueGreenPhase::Promoting);
 }
@@ -152,8 +152,7 @@ Step decide_demoting(const MoveInStatus& status, const Observation& seen) {
       kRelease,
       fmt::format(
           "The new servers lead, and the old ones hand requests on to them. Let clients use "
-          "{0}://{1}-active.{2}.svc:8200 now{3}. Then set spec.upgrade.requests.promote to a new "
-          "value, and the old servers leave.{4}",
+          "{0}://{1}-active.{2}.svc:8200 now{3}. Then promote again, and the old servers leave.{4}",
           seen.wish.tls ? "https" : "http",
           seen.cluster,
           seen.namespace_,

@@ -70,14 +70,13 @@ Finding check_audit(const Observation& seen) {
     }
     if (!can_write(seen.wish, device)) {
       return {Refused,
-              fmt::format(
-                  "Audit device {0} writes to {1}, which new servers cannot, and then none of them "
-                  "could lead. To go on writing there, set spec.auditFileStorage with mountPath "
-                  "{2}. Otherwise add {1} to spec.formerAuditFiles, and declare the device that "
-                  "you want in spec.audit under another path than {0}.",
-                  name,
-                  device.file_path,
-                  device.file_path.substr(0, device.file_path.rfind('/')))};
+              fmt::format("Audit device {0} writes to {1}, which new servers cannot. Set "
+                          "spec.auditFileStorage with mountPath "
+                          "{2}. Or add that file to spec.formerAuditFiles, and declare a device "
+                          "in spec.audit under another path than {0}.",
+                          name,
+                          device.file_path,
+                          device.file_path.substr(0, device.file_path.rfind('/')))};
     }
     hint += fmt::format(
         "{}Audit device {} stays if it was made over the API; if the old servers' configuration "

@@ -87,12 +87,12 @@ std::optional<Step> await_late_pod(Record record, const Observation& seen, bool 
     return wait(
         std::move(record),
         kBlocked,
-        fmt::format(
-            "No volume with data has been read, and pod {} does not start. Bring the volume of {} "
-            "back, or remove annotation {} to cancel.",
-            late->reader->pod.ref.key.name,
-            late->server,
-            api::kRecoverAnnotation));
+        fmt::format("No volume with data has been read, because pod {} for the volume of {} does "
+                    "not start{}{}.",
+                    late->reader->pod.ref.key.name,
+                    late->server,
+                    late->reader->trouble.empty() ? "" : ": ",
+                    late->reader->trouble));
   }
   // A clock that jumps makes every pod late at once, and one of them may read the newest volume.
   const std::string words = "Some pods are late. The survey goes on without them in a moment.";
@@ -141,17 +141,12 @@ Step decide_surveying(Record record, const Observation& seen) {
   status.writes_lost_from = newest->last_write;
   status.nonce = new_nonce(seen.cluster_uid, status.operation_id, seen.now);
   status.waiting_reason = kAwaitingApproval;
-  status.waiting_for = seen.standby_advice +
-                       fmt::format(
-                           "{0} has the newest data that could be read (term {1}, index {2}). {3} "
-                           "If the other servers "
-                           "are gone for good, go on from it: kubectl baokeeper recover {4} -n {5}",
-                           newest->server,
-                           newest->term,
-                           newest->index,
-                           loss_of(status, *newest),
-                           seen.cluster,
-                           seen.namespace_);
+  status.waiting_for = fmt::format(
+      "{}{} has the newest data that could be read. {} Go on from it only if the other "
+      "servers are gone for good.",
+      seen.standby_advice,
+      newest->server,
+      loss_of(status, *newest));
   std::string words = status.waiting_for;
   return go_on(std::move(record), kAwaitingApproval, std::move(words));
 }
@@ -195,6 +190,15 @@ Step decide_fencing(Record record, const Observation& seen) {
                    seen,
                    "The volumes are read again, and the survivor's files are copied to a new one.");
   }
+  if (RecoveryStatus& status = recovery_of(record); !status.approved_at) {
+    if (!awaits_peer_leader(status)) {
+      enter(status, RecoveryPhase::Fencing, seen.now);
+    }
+    return wait(
+        std::move(record),
+        {},
+        "The servers have stopped. They give their data up only if the other site still leads.");
+  }
   record = with_next_generation(std::move(record), seen);
   const std::string words =
       "The old volumes are kept aside, and new servers join the peer. Delete those PVCs when you "
@@ -213,14 +217,11 @@ Step await_copy(Record record, const Observation& seen, const VolumePod& pod) {
                 {},
                 fmt::format("Pod {} copies the survivor's files.", pod.pod.ref.key.name));
   }
-  Step step =
-      wait(std::move(record),
-           kBlocked,
-           fmt::format("Pod {} cannot copy the survivor's files: {}. It needs a new volume "
-                       "of spec.storage beside the old one. To cancel, remove annotation {}.",
-                       pod.pod.ref.key.name,
-                       pod.trouble,
-                       api::kRecoverAnnotation));
+  Step step = wait(std::move(record),
+                   kBlocked,
+                   fmt::format("Pod {} cannot copy the survivor's files to a new volume: {}.",
+                               pod.pod.ref.key.name,
+                               pod.trouble));
   if (pod.ended && overdue) {
     step.act = Act::Delete;
     step.targets = {pod.pod};
@@ -367,6 +368,11 @@ lock::Claim claim_of(const Record& record) {
           std::string(api::kRecoveryHolder),
           record.recovery ? record.recovery->operation_id : std::string(),
           "The cluster is recovered from a surviving volume."};
+}
+
+bool awaits_peer_leader(const RecoveryStatus& status) {
+  return status.rejoin && status.phase == RecoveryPhase::Fencing && !status.approved_at &&
+         status.waiting_reason.empty() && !status.waiting_for.empty();
 }
 
 Record with_rejoin(Record record, int generation, WallTime now) {

@@ -27,4 +27,8 @@ Record with_rejoin(Record record, int generation, WallTime now);
 /// Eight hex digits that no earlier request can have.
 std::string new_nonce(std::string_view cluster_uid, std::string_view last, WallTime now);
 
+/// The servers of a rejoin have stopped, at the start of the phase. operations/standby approves it
+/// or takes it back.
+bool awaits_peer_leader(const api::RecoveryStatus& status);
+
 }  // namespace baokeeper::operations::recovery

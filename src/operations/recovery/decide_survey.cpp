@@ -103,9 +103,8 @@ std::string loss_of(const api::RecoveryStatus& status, const SurveyedVolume& vol
                                         format_rfc3339(*volume.last_write))
                           : "Its log is empty, so nothing says from when writes may be lost.";
   if (status.highest_index > volume.index) {
-    words += fmt::format(" The operator has seen index {}, so at least {} entries are missing.",
-                         status.highest_index,
-                         status.highest_index - volume.index);
+    words +=
+        fmt::format(" At least {} Raft entries are missing.", status.highest_index - volume.index);
   }
   return words;
 }

@@ -105,6 +105,16 @@ Record with_next_generation(Record record, const Observation& seen) {
     colours.retired = record.blue_green->retired;
     colours.replacement = record.blue_green->replacement;  // or its request would count as new
   }
+  // A request that still waits may name a server that is gone now.
+  const api::WantedVolumes& wanted = seen.wanted_volumes;
+  if (api::is_new_request(wanted, colours.replacement)) {
+    api::Replacement& answered = colours.replacement.emplace();
+    answered.request = wanted.request;
+    answered.requested = true;
+    answered.server = wanted.server;
+    answered.size = wanted.size;
+    answered.storage_class = wanted.storage_class;
+  }
   // One that has failed would go on asking for what the recovery has just done.
   if (auto& last = colours.replacement;
       last && (last->result == api::Replacement::Result::Running ||

@@ -3,6 +3,7 @@
 
 #include "../record.hpp"
 
+#include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/volume_report.hpp"
 #include "baokeeper/kube/resource.hpp"
 #include "baokeeper/resources/volume_pods.hpp"
@@ -56,7 +57,8 @@ struct Observation {
   std::string approval;
   std::string leader;          // a server that leads, here or at the primary of a standby
   std::string obstacle;        // a sentence: why no server may be stopped or started now
-  std::string standby_advice;  // api::standby_advice()
+  std::string standby_advice;  // a sentence and a blank, where this site has a standby
+  api::WantedVolumes wanted_volumes;
   std::uint64_t highest_index = 0;
   int free_generation = 1;  // the next one whose names no volume has
   std::vector<Volume> volumes;

@@ -1,5 +1,6 @@
 #include "observe.hpp"
 
+#include "../job/outdated.hpp"
 #include "../job/pod_trouble.hpp"
 #include "decide_survey.hpp"
 
@@ -11,6 +12,7 @@
 #include "baokeeper/api/restore.hpp"
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/read.hpp"
 
 #include <fmt/format.h>
@@ -86,7 +88,7 @@ std::optional<Volume> volume_of(const kube::Store& store,
 }
 
 VolumePod read_volume_pod(const api::Cluster& cluster, const kube::Cached& cached) {
-  constexpr std::size_t kLongestWords = 300;
+  constexpr std::size_t kLongestWords = 150;
   const kube::Object pod = kube::Store::parse(cached);
   VolumePod found;
   found.pod = target_of(kube::kPods, cluster, cached);
@@ -101,13 +103,19 @@ VolumePod read_volume_pod(const api::Cluster& cluster, const kube::Cached& cache
     found.report = parse_volume_report(words);
   }
   if (const auto trouble = trouble_of(pod)) {
-    found.trouble = trouble->sentence.substr(0, kLongestWords);
+    found.trouble = abridged(trouble->sentence, kLongestWords);
   } else if (found.ended && !found.report) {
     found.trouble =
-        words.empty() ? "its pod ended without a report" : words.substr(0, kLongestWords);
+        words.empty() ? "its pod ended without a report" : abridged(words, kLongestWords);
   }
   found.trouble.erase(found.trouble.find_last_not_of(".\n") + 1);  // it stands inside a sentence
   return found;
+}
+
+/// It does not start, and spec was edited since it was made.
+bool is_made_anew(const api::Cluster& cluster, const kube::Cached& cached) {
+  const kube::Object pod = kube::Store::parse(cached);
+  return !cached.deleting() && !work_has_ended(pod) && trouble_of(pod) && is_outdated(pod, cluster);
 }
 
 /// Gives each volume the pod of the present phase. All others are spent.
@@ -125,7 +133,7 @@ void find_volume_pods(const kube::Store& store,
     const auto volume = std::ranges::find_if(seen.volumes, [&](const Volume& one) {
       return reads && resources::volume_pod_name(cluster, task_for(status, one)) == pod->name();
     });
-    if (volume != seen.volumes.end()) {
+    if (volume != seen.volumes.end() && !is_made_anew(cluster, *pod)) {
       volume->reader = read_volume_pod(cluster, *pod);
     } else if (!pod->deleting()) {
       seen.spent_pods.push_back(target_of(kube::kPods, cluster, *pod));
@@ -170,36 +178,24 @@ std::string find_obstacle(const kube::Store& store,
                           const std::optional<api::Blocker>& blocker,
                           int generation) {
   constexpr std::size_t kLongestSetName = 52;  // with its hash it is the value of a label
+  constexpr std::size_t kLongestRefusal = 240;
   if (!spec_problem.empty()) {
-    return "The new servers cannot be made from this spec: " + spec_problem;
+    return "The new servers cannot be made from this spec: " +
+           abridged(spec_problem, kLongestRefusal);
   }
   for (const auto* cached : store.of_cluster(cluster.key, kube::kOpenBaoRestores)) {
     const auto restore = api::parse_restore(kube::Store::parse(*cached));
-    // Such a restore waits for a leader or for a person, also when it is deleted.
-    if (restore && !restore->settled() && restore->status.phase == api::RestorePhase::Unknown) {
-      return fmt::format(
-          "OpenBaoRestore {0} has not ended, and could replace the recovered data. This ends it "
-          "and pauses the cluster: kubectl -n {1} annotate --overwrite openbaorestore {0} "
-          "{2}={3}/Abandon",
-          cached->name(),
-          cluster.key.namespace_,
-          api::kRestoreAcknowledgeAnnotation,
-          restore->uid);
-    }
     if (restore && !restore->settled()) {
       return fmt::format(
-          "OpenBaoRestore {} has not ended, and could replace the recovered data. End it, or "
-          "delete it.",
+          "OpenBaoRestore {} has not ended, and could replace the recovered data. End it first.",
           cached->name());
     }
   }
   // While a returning cluster waits for a leader, no condition reports this.
   if (!cluster.annotation(api::kRestoreHoldAnnotation).empty()) {
     return fmt::format(
-        "The cluster is reserved for a restore that is not under way any more. Remove that "
-        "reservation: kubectl -n {} annotate openbaocluster {} {}-",
-        cluster.key.namespace_,
-        cluster.key.name,
+        "Annotation {} reserves the cluster for a restore that is not under way any more. Remove "
+        "it.",
         api::kRestoreHoldAnnotation);
   }
   if (blocker && !blocker->refused) {
@@ -263,7 +259,10 @@ Observation observe(const kube::Store& store,
       standby && api::follows_peer(cluster) && !standby->has_diverged()) {
     seen.leader = standby->peer_leader;
   }
-  seen.standby_advice = api::standby_advice(cluster);
+  if (const auto other = api::other_site(cluster); other && !api::follows_peer(cluster)) {
+    seen.standby_advice = fmt::format("Site {} may have newer data. ", other->name);
+  }
+  seen.wanted_volumes = api::wanted_volumes(cluster);
   for (const auto* claim : store.of_cluster(cluster.key, kube::kPersistentVolumeClaims)) {
     auto volume = volume_of(store, cluster, *claim);
     const bool is_copy =

@@ -2,6 +2,7 @@
 
 #include "../cluster_memory.hpp"
 #include "../job/make_once.hpp"
+#include "../job/outdated.hpp"
 #include "../known_cluster.hpp"
 #include "../phased/progress.hpp"
 #include "decide.hpp"
@@ -132,8 +133,8 @@ async::Task<Outcome> RecoveryTurn::create_copy() {
 async::Task<Outcome> RecoveryTurn::create_pods() {
   const resources::Inputs inputs = job_inputs(services_, *cluster_, record_.release, 1);
   for (const resources::VolumeTask& task : step_.tasks) {
-    const auto made =
-        co_await make_once(services_, resources::volume_pod(inputs, task), memory_.created);
+    auto pod = with_spec_generation(resources::volume_pod(inputs, task), *cluster_);
+    const auto made = co_await make_once(services_, std::move(pod), memory_.created);
     if (!made) {
       co_return outcome_of(made.error());
     }

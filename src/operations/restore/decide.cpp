@@ -38,16 +38,16 @@ Step change(Change what, Reason reason, std::string message) {
 }
 
 Step doubt(const std::string& why) {
+  constexpr std::size_t kLongestDoubt = 120;
   return change(Change::Doubt,
                 "RestoreExecutionUnknown",
-                fmt::format("{} Nobody knows whether the cluster's data was replaced, so the "
-                            "operator changes nothing until you have decided. Condition "
-                            "RecoveryReleased of the OpenBaoRestore says what is next.",
-                            why));
+                fmt::format("{} Nobody knows whether the data was replaced, so the operator waits "
+                            "for your decision.",
+                            abridged(why, kLongestDoubt)));
 }
 
 Step nothing_sent(Reason reason, const std::string& why) {
-  const std::string safe = "Nothing was sent to the servers: their data is as it was.";
+  const std::string safe = "Nothing was sent to the servers.";
   const std::string told = sentences({why});
   // A command that people copy stands at the end.
   const bool command = !told.ends_with('.');

@@ -4,6 +4,7 @@
 #include "decide_parts.hpp"
 #include "undo/undo.hpp"
 
+#include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/api/one_secret/copy.hpp"
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -16,6 +17,9 @@ namespace {
 
 using api::ExecutionStage;
 using JobKind = JobReading::Kind;
+
+/// Of Kubernetes' words about a pod.
+constexpr std::size_t kLongestPodTrouble = 190;
 
 bool claimed(const api::Restore& restore) { return restore.status.submission_claim.has_value(); }
 
@@ -87,6 +91,13 @@ std::string key_advice(const api::Restore& restore, const job::RestoreReport& re
               : api::missing_key_advice(report.missing_seal_key_id, report.readable_key));
 }
 
+/// The Job's words, and what to do about a seal key that is missing.
+std::string why_it_failed(const api::Restore& restore, const job::RestoreReport& report) {
+  const std::string advice = key_advice(restore, report);
+  return advice.empty() ? as_told(report.message)
+                        : "The snapshot needs another seal key, so do not force it." + advice;
+}
+
 Step decide_report(const api::Restore& restore, const job::RestoreReport& report) {
   if (report.submission != job::Submission::NotSent && !claimed(restore)) {
     // The watch is behind the claim; the write of anything would conflict.
@@ -94,17 +105,16 @@ Step decide_report(const api::Restore& restore, const job::RestoreReport& report
   }
   switch (report.submission) {
     case job::Submission::NotSent:
-      return nothing_sent(reason_of(report), as_told(report.message) + key_advice(restore, report));
+      return nothing_sent(reason_of(report), why_it_failed(restore, report));
     case job::Submission::Refused:
       if (restore.fresh() && report.reason == "SealMismatch") {
         Step failed = target_of_another_seal(restore, false);
-        failed.message += key_advice(restore, report);
+        failed.message += report.missing_seal_key_id.empty() ? "" : key_advice(restore, report);
         return failed;
       }
-      return change(
-          Change::Fail,
-          reason_of(report),
-          as_told(report.message) + " The data is as it was." + key_advice(restore, report));
+      return change(Change::Fail,
+                    reason_of(report),
+                    why_it_failed(restore, report) + " The data is as it was.");
     case job::Submission::Accepted:
       if (restore.fresh() && report.failure == job::RestoreFailure::Unverified) {
         return decide_unverified(report);
@@ -126,15 +136,22 @@ Step decide_stuck(const api::Restore& restore, const Observation& seen, Reason r
   if (claimed(restore)) {
     return wait(std::move(reason), seen.job.sentence);  // the Job has a deadline of its own
   }
-  if (seen.now < since + kStartPatience) {
-    Step waiting = wait(std::move(reason), seen.job.sentence);
-    waiting.until = since + kStartPatience;
-    return waiting;
+  // As after the loss of a node: the old pod cannot claim in stage Committed, and only one ever
+  // can.
+  if (seen.job_outdated && seen.cluster->unverified.empty()) {
+    return change(Change::Commit,
+                  std::move(reason),
+                  "The Job's pod has not started, and the cluster's spec was edited. Another Job "
+                  "begins.");
   }
-  return nothing_sent(
-      std::move(reason),
-      fmt::format(
-          "{}. The operator gave up after {} minutes.", seen.job.sentence, kStartPatience.count()));
+  if (seen.now < since + kStartPatience) {
+    return report_stuck(
+        std::move(reason), seen.job.sentence, since, since + kStartPatience, seen.now);
+  }
+  return nothing_sent(std::move(reason),
+                      fmt::format("{} The operator gave up after {} minutes.",
+                                  abridged(as_sentence(seen.job.sentence), kLongestPodTrouble),
+                                  kStartPatience.count()));
 }
 
 Step decide_job(const api::Restore& restore, const Observation& seen) {
@@ -173,11 +190,9 @@ Step decide_job(const api::Restore& restore, const Observation& seen) {
   if (!seen.out_of_disk.empty() && !claimed(restore)) {
     return nothing_sent(
         "ScratchEvicted",
-        fmt::format("The node evicted the Job's pod: {} Create the restore again with the "
-                    "snapshot's size in spec.source.expectedSize, so that the pod requests as much "
-                    "ephemeral storage, or with spec.scratchVolume for a PVC instead. A restore "
-                    "test takes spec.backup.restoreTest.scratchVolume.",
-                    as_sentence(seen.out_of_disk)));
+        fmt::format("The node evicted the Job's pod: {} Restore again with the snapshot's size in "
+                    "spec.source.expectedSize, or with a scratchVolume.",
+                    abridged(as_sentence(seen.out_of_disk), kLongestPodTrouble / 2)));
   }
   if (begins_again(restore, seen)) {
     return change(Change::Commit,
@@ -249,6 +264,15 @@ Step decide_committed(const api::Restore& restore, const Observation& seen) {
 }
 
 }  // namespace
+
+Step report_stuck(
+    Reason reason, const std::string& why, WallTime since, WallTime end, WallTime now) {
+  const WallTime told = since + api::kUsualJobStart;
+  Step waiting = report(std::move(reason), abridged(as_sentence(why), kLongestPodTrouble));
+  waiting.change = now < told ? Change::None : Change::Report;
+  waiting.until = now < told ? told : end;
+  return waiting;
+}
 
 bool begins_again(const api::Restore& restore, const Observation& seen) {
   const WallTime prepared = restore.status.execution->prepared_at.value_or(WallTime{});

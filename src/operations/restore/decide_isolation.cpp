@@ -6,12 +6,14 @@
 
 #include "baokeeper/api/rehearsal/copy.hpp"
 #include "baokeeper/api/restore_test.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 namespace baokeeper::operations::restore {
 namespace {
+
+constexpr std::size_t kLongestCanaryTrouble = 90;
 
 /// A restore test's fields stand in its cluster's spec.
 std::string isolation_field(const api::Restore& restore, std::string_view member) {
@@ -39,19 +41,13 @@ std::string way_out_of_policy(const api::Restore& restore) {
 }  // namespace
 
 Step not_isolated(const api::Restore& restore, Reason reason, const std::string& why) {
-  const std::string replacing =
+  const std::string otherwise =
       restore.disposable()
-          ? ""
-          : fmt::format(" If the original is off for good, set spec.{}replacesOriginal to true.",
+          ? fmt::format("Only if the copy may change the original's passwords, set {} to true.",
+                        isolation_field(restore, "acceptRisk"))
+          : fmt::format("If the original is off for good, set spec.{}replacesOriginal to true.",
                         restore.replaces().empty() ? "" : "restoreFrom.");
-  return change(Change::Fail,
-                std::move(reason),
-                fmt::format("{} No snapshot was restored, because a copy that is not isolated can "
-                            "drop database users and change passwords that the original uses. To "
-                            "accept that risk, set {} to true.{}",
-                            why,
-                            isolation_field(restore, "acceptRisk"),
-                            replacing));
+  return change(Change::Fail, std::move(reason), why + " " + otherwise);
 }
 
 std::optional<Step> decide_own_policy(const api::Restore& restore, const Observation& seen) {
@@ -77,11 +73,10 @@ std::optional<Step> decide_canary(const api::Restore& restore, const Observation
     return not_isolated(
         restore,
         "IsolationNotProven",
-        fmt::format("The canary pod, which the isolation check connects to, did not run within {} "
-                    "minutes{}{}.",
+        fmt::format("The canary pod of the isolation check did not run within {} minutes{}{}.",
                     kStartPatience.count(),
                     isolation.canary_trouble.empty() ? "" : ": ",
-                    isolation.canary_trouble));
+                    abridged(isolation.canary_trouble, kLongestCanaryTrouble)));
   }
   if (!isolation.canary_exists) {
     return act(Act::CreateCanary);
@@ -99,28 +94,25 @@ std::optional<Step> decide_isolation(const api::Restore& restore, const Observat
     return std::nullopt;
   }
   if (!isolation.other_policies.empty()) {
-    return not_isolated(
-        restore,
-        "OtherPolicyAllowsEgress",
-        fmt::format("NetworkPolicy {} in namespace {} allows egress for the copy's pod, and "
-                    "policies add up. {}",
-                    fmt::join(isolation.other_policies, ", "),
-                    restore.key.namespace_,
-                    way_out_of_policy(restore)));
+    return not_isolated(restore,
+                        "OtherPolicyAllowsEgress",
+                        fmt::format("NetworkPolicy {}/{}{} allows the copy egress. {}",
+                                    restore.key.namespace_,
+                                    isolation.other_policies.front(),
+                                    isolation.other_policies.size() > 1 ? ", among others," : "",
+                                    way_out_of_policy(restore)));
   }
   if (isolation.finding == Finding::Open) {
     return not_isolated(restore,
                         "NetworkPolicyNotEnforced",
                         "The copy's pod made a connection that its NetworkPolicy forbids. Use a "
-                        "network plugin that enforces egress rules, and check for policies of "
-                        "that plugin which allow more.");
+                        "network plugin that enforces egress rules, and check its own policies.");
   }
   if (isolation.finding != Finding::Blocked) {
     return not_isolated(restore,
                         "IsolationNotProven",
-                        "The copy's pod did not reach the canary pod on the port that is allowed, "
-                        "so a failed connection proves nothing. Check what blocks traffic between "
-                        "pods of that namespace, and try again.");
+                        "The copy's pod did not reach the canary pod, so its isolation cannot be "
+                        "tested. Check what blocks traffic between pods of that namespace.");
   }
   return std::nullopt;
 }

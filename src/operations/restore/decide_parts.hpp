@@ -75,6 +75,9 @@ Step decide_deletion(const api::Restore& restore, const Observation& seen);
 Step decide_login(const api::Restore& restore, const Observation& seen);
 /// What is only waited for, and told once it lasts.
 Step report(Reason reason, std::string message);
+/// The pod of a Job that was made at `since` does not start, and that is borne until `end`.
+Step report_stuck(
+    Reason reason, const std::string& why, WallTime since, WallTime end, WallTime now);
 /// The restored data is there, and a server's setup fails on it. `why`: servers/judge.hpp.
 Step report_cannot_lead(const std::string& why);
 Step refuse(const api::FieldProblem& problem);

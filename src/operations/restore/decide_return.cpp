@@ -56,12 +56,11 @@ std::optional<Step> decide_repetition(const api::Restore& restore, const Observa
   Step waiting = change(
       Change::Block,
       kAlreadyRestored,
-      fmt::format("An earlier OpenBaoRestore with this name restored {} into this cluster, or may "
-                  "have. Doing it again would discard everything that was written since, so the "
+      fmt::format("An earlier OpenBaoRestore with this name may have restored this snapshot here. "
+                  "Doing it again would discard everything that was written since, so the "
                   "restore waits. If a tool created it again, delete it and remove it from Git. "
                   "To restore the snapshot again: kubectl -n {} annotate openbaorestore {} "
                   "--overwrite {}={}",
-                  restore.source().description(),
                   restore.key.namespace_,
                   restore.key.name,
                   kRepeatAnnotation,

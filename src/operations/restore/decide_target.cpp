@@ -184,8 +184,8 @@ Step target_of_another_seal(const api::Restore& restore, bool took_it) {
       has_secret ? "Secret " + api::unseal_key_name(target) : "spec.clusterTemplate.unseal";
   return change(Change::Fail,
                 took_it ? Reason("TargetSealed") : Reason("SealMismatch"),
-                fmt::format("The new cluster {}, because {} does not have the seal key of "
-                            "the cluster that the snapshot was taken from. Delete this restore and "
+                fmt::format("The new cluster {}, because {} does not have the seal key of the "
+                            "snapshot. Delete this restore and "
                             "the new cluster, put that key {}, and create the restore again.",
                             took_it ? "took the snapshot and stays sealed" : "refused the snapshot",
                             place,

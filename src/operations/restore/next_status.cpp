@@ -4,6 +4,7 @@
 #include "history.hpp"
 #include "undo/undo.hpp"
 
+#include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/restore_job.hpp"
@@ -230,6 +231,19 @@ void note_choice(RestoreStatus& status, const Observation& seen) {
   }
 }
 
+/// Takes back the report of a Job whose pod does not start. False: there was none.
+bool forget_stuck_job(RestoreStatus& status) {
+  const auto reports_it = [](const api::Condition& condition) {
+    return condition.type == api::condition::kRecoveryReleased &&
+           api::is_stuck_job(condition.reason);
+  };
+  if (std::erase_if(status.conditions, reports_it) == 0) {
+    return false;
+  }
+  status.message = "The restore goes on.";
+  return true;
+}
+
 /// Ready, Reconciling and Stalled, from which Flux, Argo CD and `kubectl wait` know how it stands.
 void tell_tools(Draft& draft) {
   namespace condition = api::condition;
@@ -306,6 +320,10 @@ RestoreStatus next_status(const api::Restore& restore,
     status.message = as_sentence(outcome.message);
   }
   const Step step = came_to(asked, outcome);
+  const bool is_stuck = step.change == Change::Report && api::is_stuck_job(step.reason);
+  if (!is_stuck && forget_stuck_job(status)) {
+    tell_tools(draft);
+  }
   switch (step.change) {
     case Change::None:
       break;
@@ -363,7 +381,7 @@ RestoreStatus next_status(const api::Restore& restore,
       observe(draft, step, seen);
       break;
     case Change::Report:
-      if (step.reason == servers::kCannotLead || status.administrator_disposition) {
+      if (is_stuck || step.reason == servers::kCannotLead || status.administrator_disposition) {
         status.message = step.message;
       }
       draft.set(

@@ -133,6 +133,7 @@ struct Observation {
   // Of the Job.
   JobReading job;
   std::string job_uid;
+  bool job_outdated = false;  // it is stuck, and the cluster's spec was edited since it was made
   std::chrono::seconds preparation{resources::kRestorePreparation};  // the time that it has
   std::optional<job::RestoreReport> report;
   std::string out_of_disk;   // the kubelet's words, where it evicted the pod for that

@@ -1,5 +1,6 @@
 #include "observe.hpp"
 
+#include "../job/outdated.hpp"
 #include "../job/pod_trouble.hpp"
 #include "../membership.hpp"
 #include "decide_parts.hpp"
@@ -204,6 +205,7 @@ void read_restore_job(const api::Restore& restore,
       made || (restore.status.execution && !restore.status.execution->job_uid.empty());
   seen.job = read_job(expected, job, whose_words_count(restore, pods));
   seen.job_uid = job == nullptr ? std::string() : std::string(kube::uid_of(*job));
+  seen.job_outdated = job != nullptr && seen.job.stuck() && is_outdated(*job, cluster);
   seen.report.reset();
   auto report = job::parse_restore_report(seen.job.words);
   if (report && report->operation == restore.uid) {

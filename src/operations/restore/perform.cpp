@@ -2,6 +2,7 @@
 
 #include "../job/make_once.hpp"
 #include "../job/meet_quota.hpp"
+#include "../job/outdated.hpp"
 #include "../removal.hpp"
 #include "decide.hpp"
 #include "isolation.hpp"
@@ -170,7 +171,7 @@ async::Task<Outcome> create_job(const Services& services,
                                                cluster->release(),
                                                servers::running_replicas(services.store, *cluster)),
                                     *restore);
-  job = co_await meet_quota(services.api, cluster, std::move(job));
+  job = co_await meet_quota(services.api, cluster, with_spec_generation(std::move(job), *cluster));
   kube::WriteOptions options = as_operations(false);
   const auto made = co_await services.api.create(job.ref, std::move(job.body), std::move(options));
   if (!made) {

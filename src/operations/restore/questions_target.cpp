@@ -53,15 +53,16 @@ std::optional<api::FieldProblem> doubt_of_key(const std::optional<kube::Object>&
                                               const api::Cluster& target) {
   const auto name = api::unseal_key_name(target);
   if (!secret) {
-    return problem("spec.clusterTemplate.unseal",
-                   "TargetKeyMissing",
-                   fmt::format("Secret {0} does not exist. Only the seal key of the cluster that "
-                               "the snapshot was taken from opens it: copy that cluster's Secret "
-                               "under the name {0}, with the label {1}={2}, and create the restore "
-                               "again",
-                               name,
-                               api::kClusterLabel,
-                               target.key.name));
+    return problem(
+        "spec.clusterTemplate.unseal",
+        "TargetKeyMissing",
+        fmt::format(
+            "Secret {0} does not exist. Copy the seal key's Secret of the "
+            "snapshot's cluster to that name, with the label {1}={2}, and create the restore "
+            "again",
+            name,
+            api::kClusterLabel,
+            target.key.name));
   }
   const auto key = base64_decode(kube::text_at(*secret, {"data", "key"}));
   if (!key || key.value().size() != kKeyBytes) {

@@ -2,8 +2,11 @@
 
 #include "../job/make_once.hpp"
 #include "../job/meet_quota.hpp"
+#include "../job/outdated.hpp"
+#include "snapshot_job_reading.hpp"
 
 #include "baokeeper/api/backup.hpp"
+#include "baokeeper/api/image_verification.hpp"
 
 namespace baokeeper::operations {
 namespace {
@@ -22,6 +25,17 @@ async::Task<Outcome> make_snapshot_job(const Services& services,
                                        resources::SnapshotOrder order,
                                        std::int64_t replicas,
                                        std::set<std::string>& created) {
+  if (read_stored_snapshot_job(services.store, *cluster, order, false).outdated) {
+    if (std::string why = api::unverified_program(*cluster, services.operator_image);
+        !why.empty()) {
+      co_return failed(std::move(why));
+    }
+    created.erase(order.job);  // or its absence would read as a failure
+    auto deleted = co_await delete_snapshot_job(services, cluster, order.job);
+    if (!deleted.done()) {
+      co_return deleted;
+    }
+  }
   const auto spec = api::backup_spec(*cluster);
   if (!spec) {
     co_return refused("spec.backup was taken away before its Job was made.");
@@ -35,7 +49,7 @@ async::Task<Outcome> make_snapshot_job(const Services& services,
   }
   auto job = resources::snapshot_job(
       job_inputs(services, *cluster, record.release, replicas), *spec, order, keys_in_use(record));
-  job = co_await meet_quota(services.api, cluster, std::move(job));
+  job = co_await meet_quota(services.api, cluster, with_spec_generation(std::move(job), *cluster));
   const auto made = co_await make_once(services, std::move(job), created);
   co_return made ? Outcome{} : outcome_of(made.error());
 }

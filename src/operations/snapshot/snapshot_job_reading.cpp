@@ -1,5 +1,9 @@
 #include "snapshot_job_reading.hpp"
 
+#include "../job/outdated.hpp"
+
+#include "baokeeper/base/sentences.hpp"
+
 #include <fmt/format.h>
 
 namespace baokeeper::operations {
@@ -63,6 +67,7 @@ SnapshotJobReading read_snapshot_job(const api::Cluster& cluster,
   expected.created = created;
   SnapshotJobReading reading;
   reading.job = read_job(expected, job, pods);
+  reading.outdated = job != nullptr && reading.job.stuck() && is_outdated(*job, cluster);
   auto report = job::parse_snapshot_report(reading.job.words);
   if (report && report->operation == order.attempt.operation) {
     reading.report = std::move(report);
@@ -87,7 +92,7 @@ SnapshotVerdict judge_snapshot(const resources::SnapshotOrder& order,
                                const SnapshotJobReading& reading) {
   using Job = JobReading::Kind;
   const std::string& sentence = reading.job.sentence;
-  switch (reading.job.kind) {
+  switch (reading.outdated ? Job::Absent : reading.job.kind) {
     case Job::Absent:
       return {SnapshotVerdictKind::Absent, {}, sentence};
     case Job::Running:
@@ -115,8 +120,10 @@ SnapshotVerdict judge_snapshot(const resources::SnapshotOrder& order,
 }
 
 std::string given_up(const SnapshotVerdict& stuck) {
-  return fmt::format(
-      "{}. The operator gave up after {} minutes.", stuck.message, kSnapshotStartPatience.count());
+  constexpr std::size_t kLongestWords = 180;
+  return fmt::format("{} The operator gave up after {} minutes.",
+                     abridged(as_sentence(stuck.message), kLongestWords),
+                     kSnapshotStartPatience.count());
 }
 
 }  // namespace baokeeper::operations

@@ -23,6 +23,7 @@ inline constexpr std::chrono::minutes kSnapshotStartPatience{10};
 struct SnapshotJobReading {
   JobReading job;
   std::optional<job::SnapshotReport> report;  // where it is of this very operation
+  bool outdated = false;                      // it is stuck, and spec was edited since it was made
 
   /// It has ended and its words were not read: the Job may be known before the end of its pod is.
   bool lacks_words() const { return job.over() && !report; }
@@ -41,8 +42,8 @@ SnapshotJobReading read_stored_snapshot_job(const kube::Store& store,
                                             const resources::SnapshotOrder& order,
                                             bool created);
 
-/// What to make of it. Stuck: it does not get to run, so far; give it up after
-/// kSnapshotStartPatience. Succeeded: the report is right.
+/// What to make of it. Absent: it is to be made, also in place of an outdated one. Stuck: it does
+/// not get to run, so far; give it up after kSnapshotStartPatience. Succeeded: the report is right.
 struct SnapshotVerdict {
   enum class Kind { Absent, Running, Stuck, Succeeded, Failed };
   Kind kind = Kind::Absent;

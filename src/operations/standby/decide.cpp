@@ -4,6 +4,7 @@
 #include "diverged.hpp"
 #include "next_status.hpp"
 
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -20,6 +21,7 @@ using api::StandbyStatus;
 constexpr std::chrono::seconds kSwitchPatience{30};
 /// So long the site that takes the votes may also give them back undisturbed.
 constexpr std::chrono::minutes kHandOverPatience{1};
+constexpr std::size_t kLongestAnswer = 120;  // of OpenBao, in a message
 
 Step move_peers(Record record, std::string action) {
   Step step = go_on(std::move(record));
@@ -32,10 +34,10 @@ Step refuse(Record record, const Observation& seen, const std::string& why) {
   StandbyStatus& status = standby_of(record);
   status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
   status.switch_requested_at.reset();
-  status.message = why;
-  return go_on(std::move(record),
-               "SwitchOverRefused",
-               why + " Nothing has changed, and the request is dropped.");
+  constexpr std::size_t kLongestRefusal = 230;
+  status.message = abridged(why, kLongestRefusal);
+  std::string told = status.message + " Nothing has changed, and the request is dropped.";
+  return go_on(std::move(record), "SwitchOverRefused", std::move(told));
 }
 
 /// A request outlasts a missed answer, but must not act long after the person has left.
@@ -66,11 +68,9 @@ Step await_login(Record record, const Observation& seen) {
              ? go_on(std::move(record))
              : wait(std::move(record),
                     "StandbyLoginRefused",
-                    fmt::format(
-                        "The operator cannot read Raft's members: {}. Put an administrator's "
-                        "token into a Secret, under the key token, and name it in "
-                        "spec.standby.tokenSecretRef.",
-                        seen.login_trouble));
+                    fmt::format("The operator cannot read Raft's members, and needs an "
+                                "administrator's token: {}",
+                                abridged(as_sentence(seen.login_trouble), kLongestAnswer)));
 }
 
 Step decide_leading(Record record, const api::PeerSite& peer, const Observation& seen) {
@@ -115,12 +115,8 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
     return wait(
         std::move(record),
         "StandbyBlocked",
-        fmt::format(
-            "Both sites may have votes, and no leader answers. The switch-over goes on when "
-            "the link and the servers are back. Only if too many of them are gone for good: "
-            "kubectl baokeeper recover {} -n {}",
-            seen.cluster,
-            seen.namespace_));
+        "Both sites may have votes, and no leader answers. The switch-over goes on when the link "
+        "and the servers are back.");
   }
   const bool we_lead = !seen.our_leader.empty();
   if (we_lead && !any_votes(seen.listed(peer.domain()))) {
@@ -141,17 +137,16 @@ Step decide_taking_over(Record record, const api::PeerSite& peer, const Observat
 }
 
 Step await_primary(Record record, const api::PeerSite& peer, const Observation& seen) {
-  const std::string promote =
-      !seen.initialized
-          ? std::string()
-          : fmt::format(" Only if the primary is gone for good: kubectl baokeeper recover {} -n {}",
-                        seen.cluster,
-                        seen.namespace_);
-  return wait(
-      std::move(record),
-      "PrimaryUnreachable",
-      fmt::format(
-          "No server of {} answers as leader. {}{}", peer.name, seen.peer_trouble, promote));
+  const bool has_rejoined = record.recovery && record.recovery->rejoin &&
+                            standby_of(record).phase == StandbyPhase::Joining;
+  std::string words =
+      has_rejoined ? fmt::format(
+                         "This site has set its data aside to rejoin {0}, but no server of {0} "
+                         "answers as leader. Both sites may be stopped.",
+                         peer.name)
+                   : fmt::format("No server of {} answers as leader.", peer.name);
+  words += seen.peer_trouble.empty() ? "" : " " + seen.peer_trouble;
+  return wait(std::move(record), "PrimaryUnreachable", std::move(words));
 }
 
 Step report_lag(Record record) {
@@ -296,6 +291,9 @@ Step decide_phase(Record record,
 
 Step decide(const Record& before, const Observation& seen) {
   Record record = before;
+  if (record.recovery && recovery::awaits_peer_leader(*record.recovery)) {
+    return decide_stopped_rejoin(std::move(record), seen);
+  }
   if (!seen.peer) {
     record.standby.reset();
     return go_on(std::move(record));

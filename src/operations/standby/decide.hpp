@@ -9,6 +9,8 @@
 //   (operations/recovery), and so is the way in which a site begins again with empty volumes.
 // - A site that may have writes that the other lacks gives them up only on a person's word. That is
 //   also true of a standby that the primary no longer lists.
+// - It does so only if the other site still leads after its own servers have stopped. Two sites
+//   that rejoin at the same moment cannot both see that.
 #pragma once
 
 #include "observation.hpp"

@@ -89,9 +89,8 @@ std::optional<Step> mend(Record record, const Observation& seen) {
     return wait(
         std::move(record),
         "StandbyBlocked",
-        fmt::format("{0} has not joined and unsealed; kubectl logs {0} says why. It needs the "
-                    "primary's seal in spec.unseal, and ports 8200 and 8201 both ways. If "
-                    "spec.standby.peer was wrong when it started, delete the pod.",
+        fmt::format("{} has not joined and unsealed. It needs the primary's seal in spec.unseal, "
+                    "and ports 8200 and 8201 open in both directions.",
                     pod.name));
   }
   return std::nullopt;

@@ -1,6 +1,7 @@
 #include "diverged.hpp"
 
 #include "../recovery/decide.hpp"
+#include "../recovery/next_status.hpp"
 #include "next_status.hpp"
 
 #include "baokeeper/servers/judge.hpp"
@@ -18,24 +19,22 @@ using api::StandbyStatus;
 Step rejoin(Record record, const Observation& seen) {
   StandbyStatus& status = standby_of(record);
   status.nonce = recovery::new_nonce(seen.cluster_uid, status.nonce, seen.now);
+  status.message.clear();
   return go_on(recovery::with_rejoin(std::move(record), seen.free_generation, seen.now),
                "StandbyPhase",
                "A person made this site the standby. The servers stop, their volumes are kept "
                "aside, and new ones join.");
 }
 
-std::string choices_of_standby(const Observation& seen) {
-  return fmt::format(
-      "this standby may have writes that the primary has lost. To keep them, promote it, and then "
-      "rejoin the other site: kubectl baokeeper recover {0} -n {1}. To give them up: kubectl "
-      "baokeeper rejoin {0} -n {1}",
-      seen.cluster,
-      seen.namespace_);
-}
+constexpr std::string_view kChoiceOfStandby =
+    "This standby may have writes that the primary has lost. Choose which data to keep.";
+/// A deleted server may still answer for a moment, also at the other site.
+constexpr std::chrono::seconds kTimeToFallSilent{5};
+/// The other site may be electing a leader.
+constexpr std::chrono::seconds kRejoinPatience{30};
 
-std::string why_ahead_diverges(const Observation& seen) {
-  return "The primary seems to have gone on from older data than the servers here had, so " +
-         choices_of_standby(seen);
+std::string why_ahead_diverges() {
+  return fmt::format("The primary seems to have gone back to older data. {}", kChoiceOfStandby);
 }
 
 }  // namespace
@@ -74,35 +73,28 @@ Step decide_diverged(Record record, const Observation& seen) {
     return wait(std::move(record),
                 "SitesDiverged",
                 fmt::format("{} leads, so the servers here do not start on their volumes, which "
-                            "come from a backup of this site as the primary. To make this site the "
-                            "standby: kubectl baokeeper rejoin {} -n {}",
-                            seen.peer_leader,
-                            seen.cluster,
-                            seen.namespace_));
+                            "come from a backup of this site as the primary.",
+                            seen.peer_leader));
   }
   if (standby_of(record).was_ahead) {
-    return wait(std::move(record), "SitesDiverged", why_ahead_diverges(seen));
+    return wait(std::move(record), "SitesDiverged", why_ahead_diverges());
   }
   if (!standby_of(record).cannot_forward_to.empty()) {
     return wait(
         std::move(record),
         "SitesDiverged",
-        fmt::format("The servers here cannot forward to {}. If the primary came back from a "
-                    "backup of its volumes, their data differs from its data; replace it: "
-                    "kubectl baokeeper rejoin {} -n {}. Otherwise check that they reach it "
-                    "on port 8201.",
-                    seen.peer_leader,
-                    seen.cluster,
-                    seen.namespace_));
+        fmt::format("The servers here cannot forward requests to {}. Either port 8201 is blocked, "
+                    "or the primary came back from a backup of its volumes and has other data.",
+                    seen.peer_leader));
   }
   if (standby_of(record).phase == StandbyPhase::Following) {
     return wait(
         std::move(record),
         "SitesDiverged",
-        fmt::format("{} leads {}, so {}",
+        fmt::format("{} leads {}. {}",
                     seen.peer_leader,
                     has_other_data(seen) ? "a cluster with other data" : "without the servers here",
-                    choices_of_standby(seen)));
+                    kChoiceOfStandby));
   }
   const std::string state =
       has_other_data(seen) ? fmt::format("{} leads a cluster with other data.", seen.peer_leader)
@@ -112,13 +104,7 @@ Step decide_diverged(Record record, const Observation& seen) {
                 "Both sites lead and take writes: {} here, and {}. Their data cannot be merged.",
                 seen.our_leader,
                 seen.peer_leader);
-  return wait(std::move(record),
-              "SitesDiverged",
-              fmt::format("{} On the site whose writes you give up, run kubectl baokeeper rejoin. "
-                          "Here that is: kubectl baokeeper rejoin {} -n {}",
-                          state,
-                          seen.cluster,
-                          seen.namespace_));
+  return wait(std::move(record), "SitesDiverged", state + " Choose which site's data to keep.");
 }
 
 void keep_diverged(StandbyStatus& status, const std::string& peer, const Observation& seen) {
@@ -131,19 +117,41 @@ void keep_diverged(StandbyStatus& status, const std::string& peer, const Observa
   }
   status.waiting_reason = "SitesDiverged";
   if (is_ahead) {
-    status.waiting_for = why_ahead_diverges(seen);
+    status.waiting_for = why_ahead_diverges();
     return;
   }
   status.waiting_for =
       leads ? fmt::format(
-                  "{0} has led without the servers here, and has not joined them since. No server "
-                  "answers as its leader now. On the site whose writes you give up, run kubectl "
-                  "baokeeper rejoin. If {0} is gone for good, remove spec.standby.",
+                  "{} has led without the servers here, and has no leader that answers "
+                  "now. Choose which site's data to keep.",
                   peer)
-            : fmt::format("{} has led without the servers here, so {}{}",
-                          peer,
-                          choices_of_standby(seen),
-                          seen.peer_trouble.empty() ? "" : ". " + seen.peer_trouble);
+            : fmt::format("{} has led without the servers here. {}", peer, kChoiceOfStandby);
+}
+
+Step decide_stopped_rejoin(Record record, const Observation& seen) {
+  api::RecoveryStatus& rejoining = recovery::recovery_of(record);
+  const auto stopped_for = seen.now - rejoining.phase_started_at;
+  if (seen.paused || seen.deleting || stopped_for < kTimeToFallSilent) {
+    return go_on(std::move(record));
+  }
+  if (!seen.peer_leader.empty()) {
+    rejoining.approved_at = std::chrono::floor<std::chrono::seconds>(seen.now);
+    return go_on(std::move(record));
+  }
+  if (seen.peer && stopped_for < kRejoinPatience) {
+    return go_on(std::move(record));
+  }
+  const std::string words =
+      "The other site no longer leads, perhaps because it was rejoined too. The rejoin is taken "
+      "back, and the servers here start again with their data. Rejoin only one site.";
+  rejoining = recovery::with_only_generation(rejoining);
+  rejoining.message = words;
+  if (seen.peer) {
+    standby_of(record).peer_leader.clear();
+    standby_of(record).message = words;
+    keep_diverged(standby_of(record), seen.peer->name, seen);
+  }
+  return go_on(std::move(record), "SwitchOverRefused", words);
 }
 
 }  // namespace baokeeper::operations::standby

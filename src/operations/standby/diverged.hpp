@@ -20,4 +20,8 @@ Step decide_diverged(Record record, const Observation& seen);
 /// members. Silence proves nothing: a server may restart, or a site be between two leaders.
 void keep_diverged(api::StandbyStatus& status, const std::string& peer, const Observation& seen);
 
+/// Approves a rejoin whose servers have stopped, or takes it back.
+/// REQUIRES: recovery::awaits_peer_leader()
+Step decide_stopped_rejoin(Record record, const Observation& seen);
+
 }  // namespace baokeeper::operations::standby

@@ -4,6 +4,7 @@
 #include "../job/make_once.hpp"
 #include "../known_cluster.hpp"
 #include "../phased/progress.hpp"
+#include "../recovery/decide.hpp"
 #include "../removal.hpp"
 #include "decide.hpp"
 #include "next_status.hpp"
@@ -32,6 +33,9 @@ class StandbyTurn final : public ClusterTurn {
   Rest rest() override;
 
  private:
+  bool confirms_rejoin() const {
+    return record_.recovery && recovery::awaits_peer_leader(*record_.recovery);
+  }
   async::Task<Outcome> move_peers();
   servers::Verdict ask_gate(servers::Change change, const std::string& server) const;
   async::Task<Outcome> remove_peer();
@@ -48,8 +52,9 @@ async::Task<Result<Done>> StandbyTurn::look() {
   seen_ = glance(services_, *cluster_, memory_);
   // A recovery changes much within seconds, and must not wait for a peer that is gone each time.
   const auto recovering = api::recovery_phase(*cluster_);
-  skipped_ = recovering != api::RecoveryPhase::Idle && (recovering >= api::RecoveryPhase::Fencing ||
-                                                        services_.clock.now() < memory_.next_look);
+  skipped_ =
+      !confirms_rejoin() && recovering != api::RecoveryPhase::Idle &&
+      (recovering >= api::RecoveryPhase::Fencing || services_.clock.now() < memory_.next_look);
   if (skipped_) {
     step_ = go_on(record_);
     co_return Done{};
@@ -195,7 +200,8 @@ Rest StandbyTurn::rest() {
   }
   const api::StandbyStatus& status = *next_.standby;
   const bool on_its_way =
-      status.switch_requested_at || acts() || status.waiting_reason == "PrimaryUnreachable" ||
+      status.switch_requested_at || confirms_rejoin() || acts() ||
+      status.waiting_reason == "PrimaryUnreachable" ||
       (status.phase != StandbyPhase::Following && status.phase != StandbyPhase::Leading) ||
       (status.phase == StandbyPhase::Leading && seen_.our_leader.empty());
   if (skipped_ || seen_.paused || !on_its_way) {

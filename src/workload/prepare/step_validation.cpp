@@ -235,10 +235,8 @@ void note_restore(Pass& pass) {
     pass.workload.login_keys.clear();  // a snapshot brings the keys of its time
     expect_restored_audience(pass, restores);
   }
-  if (pass.facts.restoring.state == State::Unknown) {
-    pass.problem("RestoreUnknown", pass.facts.restoring.message, true);
-  } else if (pass.facts.restoring.state == State::Orphaned) {
-    pass.problem("RestoreHoldOrphaned", pass.facts.restoring.message, true);
+  if (auto problem = restore_problem(pass.cluster, pass.facts.restoring, restores)) {
+    pass.problem(std::move(*problem));
   }
 }
 

@@ -8,7 +8,8 @@ namespace baokeeper::workload {
 
 status::Backup backup_facts(const api::Cluster& cluster, api::WallTime now);
 
-/// For Degraded: backups fail although they were retried, or lack what only a person can give.
+/// For Degraded: backups fail although they were retried, lack what only a person can give, or
+/// have a Job that does not start.
 /// `reported`: a failure was told already, and then stands until a backup is good.
 std::optional<api::Problem> backup_problem(const api::Cluster& cluster,
                                            api::WallTime now,

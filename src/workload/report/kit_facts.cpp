@@ -8,7 +8,6 @@
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/restore_from/kit_record.hpp"
-#include "baokeeper/base/manual.hpp"
 
 #include <fmt/format.h>
 
@@ -106,13 +105,9 @@ async::Task<std::optional<bool>> has_lost_its_only_login(Pass& pass, bool again)
 
 std::string way_to_root_token(const api::Cluster& cluster) {
   return fmt::format(
-      "Keep your earlier kit, because a new one would let nobody in. "
-      "Secret {} has no root token of the present data, and people have no other login. Put a "
-      "root token there, as in {}. Then: kubectl baokeeper recovery-kit {} -n {}",
-      api::root_token_name(cluster),
-      manual_page("docs/recovery/other-data.md#the-root-token-of-restored-data"),
-      cluster.key.name,
-      cluster.key.namespace_);
+      "Secret {} has no root token of the present data, and people have no other login. Put one "
+      "there. Until then keep your earlier kit, because a new one would let nobody in.",
+      api::root_token_name(cluster));
 }
 
 }  // namespace
@@ -159,8 +154,7 @@ async::Task<void> note_recovery_kit(Pass& pass) {
     kit = {KitState::NotReady,
            kNoLoginAfterRecovery,
            "Every login for people trusts only this Kubernetes cluster, so nobody could read the "
-           "backups if it is lost. Add another login, such as a password: " +
-               manual_page("docs/operations/login.md#the-administrator-of-the-samples")};
+           "backups if it is lost. Add another login, such as a password."};
   } else if (api::follows_peer(pass.cluster)) {
     kit.message += " A standby cannot check its logins, so keep the other site's kit, too.";
   } else if ((!lost || (!locked_out && pass.memory.access.mounts == nullptr)) &&

@@ -94,12 +94,18 @@ void note_replacement(Pass& pass, const Observation& seen, bool idle) {
   }
   ReplacementFacts facts = replacement_facts(
       cluster, edited, servers::upgrade_circumstances(pass.services.store, cluster, seen, false));
-  if (facts.needs_person && !idle) {
-    pass.problem("ReplacementFailed", facts.condition.message, true);
+  const bool has_failed = !facts.ways.empty();
+  if (has_failed && !idle) {
+    pass.problem({.reason = "ReplacementFailed",
+                  .message = facts.condition.message,
+                  .needs_person = true,
+                  .ways = facts.ways,
+                  .subjects = facts.server.empty() ? std::vector<std::string>()
+                                                   : std::vector{facts.server}});
   }
   const bool green_waits = edited && pass.facts.upgrade.begins &&
                            text_at(cluster.spec, schema::kSpec.upgrade.strategy) == "BlueGreen";
-  if (green_waits && facts.needs_person) {
+  if (green_waits && has_failed) {
     pass.facts.upgrade = {.state = status::Upgrade::State::Waiting,
                           .message =
                               "The upgrade waits for the volumes of spec.storage, because its "

@@ -2,6 +2,7 @@
 
 #include "../health/decide_trouble.hpp"
 #include "move_facts.hpp"
+#include "raft_ways.hpp"
 
 #include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/raft/standby.hpp"
@@ -43,7 +44,7 @@ status::Standby describe_role(const api::StandbyStatus& status, const std::strin
 void note_move(Pass& pass) {
   pass.facts.moving = move_facts(pass.cluster);
   if (auto trouble = move_trouble(pass.cluster)) {
-    pass.problem(std::move(trouble->reason), std::move(trouble->message), true);
+    pass.problem(std::move(*trouble));
   }
 }
 
@@ -70,7 +71,10 @@ void note_recovery(Pass& pass) {
     pass.memory.objects.made.clear();  // it was the operator that deleted the StatefulSets
   }
   if (facts.reason == "RecoveryBlocked") {
-    pass.problem(facts.reason, facts.message, true);
+    pass.problem({.reason = facts.reason,
+                  .message = facts.message,
+                  .needs_person = true,
+                  .ways = ways_of_recovery(pass, *status)});
   }
   // Without servers no check finds anything, and the outage is not over.
   if (facts.active && pass.facts.active.empty() && pass.problems.current().empty()) {
@@ -104,7 +108,10 @@ void note_standby(Pass& pass) {
   const bool is_unled = reason == "PrimaryUnreachable";
   const bool stays_unled = pass.timed_out("PrimaryUnled", is_unled ? "unled" : "", kElection);
   if (lasts) {
-    pass.problem(reason, status.waiting_for, !lags && !is_unled && reason != "StandbyMissing");
+    pass.problem({.reason = reason,
+                  .message = status.waiting_for,
+                  .needs_person = !lags && !is_unled && reason != "StandbyMissing",
+                  .ways = ways_of_standby(pass, status)});
   }
   if ((stays_unled || (lasts && (lags || is_unled))) && pass.workload.initialized) {
     const std::string since =

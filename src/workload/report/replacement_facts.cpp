@@ -1,9 +1,6 @@
 #include "replacement_facts.hpp"
 
-#include "../storage/decide_storage.hpp"
-
 #include "baokeeper/api/volumes/replacement.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
@@ -11,25 +8,44 @@
 namespace baokeeper::workload {
 namespace {
 
+constexpr std::size_t kLongestReplacementCause = 180;
+
+api::WayOut way_to_give_up(bool edited) {
+  return edited ? api::WayOut{api::Remedy::EditSpec,
+                              "spec.storage",
+                              "",
+                              "To give up, take the edit back"}
+                : api::WayOut{api::Remedy::EditSpec, "spec.storage.replace", "null", "To give up"};
+}
+
 /// `edited`: spec.storage asks for other volumes, so the request alone is not the cause.
-std::string ways_out(const api::Cluster& cluster,
-                     const api::Replacement& replacement,
-                     bool edited) {
-  const std::string more = manual_page("docs/operations/volumes.md#when-it-fails");
-  const char* const give_up =
-      edited ? "take the edit of spec.storage back" : "remove spec.storage.replace";
-  if (replacement.reason == "DataDoesNotFit" || replacement.reason == "ReplacementImpossible") {
-    return fmt::format(
-        "It begins again when you have changed that. To give up, {}. More: {}.", give_up, more);
+std::vector<api::WayOut> ways_to_replace(const api::Cluster& cluster,
+                                         const Reason& reason,
+                                         const std::string& server,
+                                         bool edited) {
+  using enum api::Remedy;
+  const api::WayOut give_up = way_to_give_up(edited);
+  if (reason == "DataDoesNotFit") {
+    return {{EditSpec, "spec.storage.size"}, give_up};
   }
-  const bool lacked_servers =
-      replacement.reason == "ClusterNotReady" || replacement.reason == "ExecutorLoginFailed";
-  return fmt::format(
-      "To try again: {}. {}To give up, {}. More: {}.",
-      api::replace_command(cluster.key.namespace_, cluster.key.name, replacement.server),
-      lacked_servers ? way_without_leader(cluster) + " " : "",
-      give_up,
-      more);
+  if (reason == "ReplacementImpossible") {
+    const bool has_room_for_names = !api::fitting_revision(cluster.key.name, "0000").empty();
+    return has_room_for_names
+               ? std::vector<api::WayOut>{{Replace,
+                                           "",
+                                           "",
+                                           "To give all servers new volumes instead"},
+                                          give_up}
+               : std::vector{give_up};
+  }
+  std::vector<api::WayOut> ways{{Replace, server, "", "Once the cause is put right"}};
+  if (reason == "ClusterNotReady" || reason == "ExecutorLoginFailed") {
+    ways.push_back(
+        {CreateLogin, "", "", "First, if a server leads and refuses the operator's login"});
+    ways.push_back({Recover, "", "", "Only if full volumes leave no leader"});
+  }
+  ways.push_back(give_up);
+  return ways;
 }
 
 ReplacementFacts running_replacement(const api::Cluster& cluster,
@@ -42,17 +58,21 @@ ReplacementFacts running_replacement(const api::Cluster& cluster,
   ReplacementFacts facts{.condition = {true, "ReplacingVolumes", {}}};
   std::string& message = facts.condition.message;
   if (status.failure) {
-    facts.needs_person = true;
-    message = fmt::format("{} does not get on ({}): {} {}",
+    facts.ways = ways_to_replace(
+        cluster, status.failure->reason, replacement.server, !replacement.requested);
+    facts.server = replacement.server;
+    message = fmt::format("{} has stopped ({}): {}",
                           what,
                           status.failure->reason,
-                          as_sentence(status.failure->message),
-                          ways_out(cluster, replacement, !replacement.requested));
+                          abridged(as_sentence(status.failure->message), kLongestReplacementCause));
   } else if (status.paused_at) {
-    message = fmt::format("{} stands still. {}", what, status.waiting_for);
+    message = fmt::format(
+        "{} stands still. {}", what, abridged(status.waiting_for, kLongestReplacementCause));
   } else if (status.phase == api::BlueGreenPhase::RollingBack ||
              status.phase == api::BlueGreenPhase::RollbackCleanup) {
-    message = fmt::format("{} is being rolled back: {}", what, status.rollback_message);
+    message = fmt::format("{} is being rolled back: {}",
+                          what,
+                          abridged(status.rollback_message, kLongestReplacementCause));
   } else {
     message = what + " is under way; status.blueGreen shows where it is and what it waits for.";
   }
@@ -90,11 +110,11 @@ ReplacementFacts replacement_facts(const api::Cluster& cluster,
   if (api::still_stands(last, wanted, edited)) {
     return {.condition = {false,
                           "ReplacementFailed",
-                          fmt::format("The volumes were not replaced ({}): {} {}",
+                          fmt::format("The volumes were not replaced ({}): {}",
                                       last->reason,
-                                      last->message,
-                                      ways_out(cluster, *last, edited))},
-            .needs_person = true};
+                                      abridged(last->message, kLongestReplacementCause))},
+            .ways = ways_to_replace(cluster, last->reason, last->server, edited),
+            .server = last->server};
   }
   if (!edited && !api::is_new_request(wanted, last)) {
     return {.condition = last ? ended_replacement(*last) : status::Replacing{}};
@@ -102,9 +122,9 @@ ReplacementFacts replacement_facts(const api::Cluster& cluster,
   if (api::is_in(api::State::Standby, cluster)) {
     return {.condition = {false,
                           "ReplacementFailed",
-                          api::why_no_standby_replaces() +
-                              " Remove spec.storage.replace, or it begins after a switch-over."},
-            .needs_person = true};
+                          "The operator replaces no volumes of a standby. Remove "
+                          "spec.storage.replace, or it begins after a switch-over."},
+            .ways = {{api::Remedy::EditSpec, "spec.storage.replace", "null"}}};
   }
   const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, known);
   return {.condition = {false,

@@ -6,6 +6,7 @@
 #include "../steps.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/resources/old_servers.hpp"
 #include "baokeeper/servers/ask.hpp"
 
@@ -137,7 +138,14 @@ async::Task<bool> has_joined_peer(Pass& pass) {
   if (!made) {
     pass.poll_after(std::chrono::seconds{2});
     if (!is_transient(made.error().kind)) {
-      pass.problem("StandbyLoginRefused", made.error().message, true);
+      constexpr std::size_t kLongestRefusal = 280;
+      pass.problem({.reason = "StandbyLoginRefused",
+                    .message = abridged(made.error().message, kLongestRefusal),
+                    .needs_person = true,
+                    .ways = {{api::Remedy::Repair,
+                              "secret/" + spec->token_secret,
+                              "",
+                              "It needs an administrator's token under the key token"}}});
     }
   }
   co_return made.ok();

@@ -54,8 +54,9 @@ class SickVolumes(LiveStory):
         self.wait_told("spec.storage.size: kubectl baokeeper recover vault")
         self.wait_told("No server leads")
         self.vault.change(storage={"replace": {"request": "in vain"}})
-        failed = self.vault.wait_condition("ReplacingVolumes", "ReplacementFailed", "False", 300)
-        self.assertIn("kubectl baokeeper recover vault", failed["message"])
+        self.vault.wait_condition("ReplacingVolumes", "ReplacementFailed", "False", 300)
+        ways = [way for problem in self.vault.object()["status"]["problems"] for way in problem["waysOut"]]
+        self.assertIn("Recover", [way["action"] for way in ways])
         recovering.survey(self.vault)
         recovering.approve(self.vault)
         until("the servers to have stopped", lambda: recovering.status(self.vault)["phase"] == "Saving")

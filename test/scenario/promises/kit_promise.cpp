@@ -1,6 +1,7 @@
 #include "scenario/promises/kit_promise.hpp"
 
 #include "baokeeper/api/conditions.hpp"
+#include "baokeeper/api/diagnosis/diagnosis.hpp"
 #include "baokeeper/snapshot/manifest.hpp"
 #include "baokeeper/snapshot/object_key.hpp"
 
@@ -146,7 +147,15 @@ std::string broken_kit_promise(World& world, const ObjectKey& key) {
   const auto says = [&said](std::string_view words) {
     return said->message.find(words) != std::string::npos;
   };
-  if (!says("kubectl baokeeper recovery-kit " + key.name) && !says("login.md")) {
+  // Without a login, a new kit is not enough.
+  const bool lacks_login =
+      said->reason == "NoLoginAfterRecovery" || said->reason == "RootTokenUnusable";
+  const auto advises = [&](const api::RankedProblem& problem) {
+    return problem.reason == said->reason && !problem.ways.empty() &&
+           problem.ways.front().action ==
+               (lacks_login ? api::Remedy::Repair : api::Remedy::TakeKit);
+  };
+  if (std::ranges::none_of(api::ranked_problems(status), advises)) {
     return "does not say how to get a recovery kit that is enough";
   }
   const bool came_back = said->reason == "RecoveryKitMissing" || said->reason == "RecoveryKitUsed";

@@ -39,9 +39,8 @@ TEST(Survey, SaysHowManyEntriesAreKnownToBeMissing) {
   auto volume = with_data("c-0", 4, 145);
   volume.last_write = WallTime(std::chrono::seconds{1798117200});
   EXPECT_EQ(loss_of(status, volume),
-            "Writes that were acknowledged after 2026-12-24T13:00:00Z may be lost. The operator "
-            "has seen index 175, "
-            "so at least 30 entries are missing.");
+            "Writes that were acknowledged after 2026-12-24T13:00:00Z may be lost. At least 30 "
+            "Raft entries are missing.");
 }
 
 }  // namespace survey_test

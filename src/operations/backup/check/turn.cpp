@@ -23,14 +23,22 @@ constexpr std::size_t kInputsDigits = 16;
 
 std::string inputs_of(const api::Cluster& cluster, WallTime since) {
   const auto& spec = schema::kSpec;
-  const kube::json::array inputs{at(cluster.spec, spec.backup.target),
-                                 at(cluster.spec, spec.backup.retention),
-                                 at(cluster.spec, spec.backup.image),
-                                 at(cluster.spec, spec.network),
-                                 at(cluster.spec, spec.profile),
-                                 cluster.uid,
-                                 since.time_since_epoch().count(),
-                                 cluster.annotation(api::kAcknowledgeOtherDataAnnotation)};
+  kube::json::array inputs{at(cluster.spec, spec.backup.target),
+                           at(cluster.spec, spec.backup.retention),
+                           at(cluster.spec, spec.backup.image),
+                           at(cluster.spec, spec.network),
+                           at(cluster.spec, spec.profile),
+                           cluster.uid,
+                           since.time_since_epoch().count(),
+                           cluster.annotation(api::kAcknowledgeOtherDataAnnotation)};
+  // These may be why no Job has started. A test that passes is followed by the missing backup.
+  for (const auto* of_pod : {&at(cluster.spec, spec.jobResources),
+                             &at(cluster.spec, spec.scheduling),
+                             &at(cluster.spec, spec.imagePullSecrets)}) {
+    if (!of_pod->is_null()) {
+      inputs.push_back(*of_pod);
+    }
+  }
   return sha256_hex(kube::canonical_text(kube::Object{{"inputs", inputs}}))
       .substr(0, kInputsDigits);
 }

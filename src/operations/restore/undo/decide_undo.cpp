@@ -3,7 +3,6 @@
 
 #include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/backup/restore_undo.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
@@ -14,6 +13,9 @@ namespace baokeeper::operations::restore {
 namespace {
 
 constexpr Reason kUndoFailed = "PreRestoreSnapshotFailed";
+/// Of why that snapshot failed, alone and at the end of another message.
+constexpr std::size_t kLongestUndoCause = 180;
+constexpr std::size_t kLongestFinality = 90;
 
 Step await_snapshot(WallTime until) {
   Step waiting = wait("RestoreRunning");
@@ -40,8 +42,13 @@ Step decide_snapshot_job(const SnapshotGate& gate, const Observation& seen) {
       return change(Change::FailSnapshot, std::move(verdict.reason), std::move(verdict.message));
     case SnapshotVerdict::Kind::Stuck:
       end = begun + kUndoStartPatience;
-      return seen.now < end ? await_snapshot(end)
-                            : end_attempt(std::move(verdict.reason), std::move(verdict.message));
+      if (seen.now >= end) {
+        return end_attempt(std::move(verdict.reason), std::move(verdict.message));
+      }
+      // The conditions of a restore for single secrets are about its copy.
+      return seen.reader.wanted
+                 ? await_snapshot(end)
+                 : report_stuck(std::move(verdict.reason), verdict.message, begun, end, seen.now);
     case SnapshotVerdict::Kind::Absent:
     case SnapshotVerdict::Kind::Running:
       break;
@@ -61,11 +68,12 @@ Step decide_another_attempt(const SnapshotGate& gate, const Observation& seen) {
   SnapshotStep next = decide_snapshot(gate, seen.undo.sight);
   const WallTime end = gate.phase_started_at + kUndoPatience;
   if (gate.snapshot && (next.kind == SnapshotStep::Kind::GiveUp || seen.now >= end)) {
-    return change(Change::SkipSnapshot,
-                  kUndoFailed,
-                  fmt::format("the snapshot before it failed with {}: {}",
-                              gate.snapshot->failure_reason,
-                              as_sentence(gate.snapshot->failure_message)));
+    return change(
+        Change::SkipSnapshot,
+        kUndoFailed,
+        fmt::format("the snapshot before it failed with {}: {}",
+                    gate.snapshot->failure_reason,
+                    abridged(as_sentence(gate.snapshot->failure_message), kLongestUndoCause)));
   }
   if (next.kind == SnapshotStep::Kind::Fail) {
     return change(Change::FailSnapshot, std::move(next.reason), std::move(next.message));
@@ -147,7 +155,7 @@ void note_undo(api::RestoreStatus& status, const Step& step, const Observation& 
     status.message = fmt::format("Attempt {} of {} at the snapshot before the restore failed: {}",
                                  undo.snapshot->attempts,
                                  kSnapshotAttempts,
-                                 as_sentence(step.message));
+                                 abridged(as_sentence(step.message), kLongestUndoCause));
   } else if (step.change == Change::FinishSnapshot) {
     undo.snapshot = finished(*undo.snapshot, *seen.undo.sight.job->report, seen.now);
     status.message =
@@ -179,6 +187,9 @@ void add_way_back(api::RestoreStatus& status,
     status.undo->copy_of = seen.copy.marked_original;
   }
   std::string way = api::why_it_is_final(status);
+  if (way.size() > kLongestFinality) {
+    way = "The restore cannot be undone; status.undo says why.";
+  }
   if (!status.undo) {
     way = fmt::format(
         "If a snapshot was taken before the restore, this lists it as pre-restore: kubectl "
@@ -188,19 +199,17 @@ void add_way_back(api::RestoreStatus& status,
     way = seen.undo.wanted ? way : "";
   } else if (status.undo->is_stored() && step.reason == "SealMismatch") {
     // A server checks the seal before it touches its data.
-    way = fmt::format("Snapshot {} from before is not needed.", status.undo->snapshot->key);
+    way.clear();
   } else if (status.undo->is_stored()) {
     // Only a server that leads takes a restore.
     const bool sealed =
         step.change != Change::EndResume && seen.report && seen.report->reason == "ServersSealed";
     const std::string& key = status.undo->snapshot->key;
-    way = sealed || step.reason == "ClusterGone"
-              ? fmt::format("Snapshot {} has the data from before. Start a cluster from it: {}",
-                            key,
-                            manual_page(sealed ? "docs/recovery/sealed-by-restore.md"
-                                               : "docs/operations/from-a-bucket.md"))
-              : fmt::format(
-                    "{}{}: {}", login_advice(restore, step), when, api::undo_command(restore, key));
+    way =
+        sealed || step.reason == "ClusterGone"
+            ? fmt::format("Start a cluster from snapshot {}, which has the data from before.", key)
+            : fmt::format(
+                  "{}{}: {}", login_advice(restore, step), when, api::undo_command(restore, key));
   } else if (step.change == Change::Fail) {
     way.clear();  // as far as anybody knows there is nothing to undo
   }

@@ -132,6 +132,13 @@ async::Task<Outcome> perform_undo(const Services& services,
   }
   // Status would name another store than the Job writes to.
   if (object_at(cluster->spec, schema::kSpec.backup.target) != restore->status.undo->target) {
+    if (read_stored_snapshot_job(services.store, *cluster, order, false).outdated) {
+      memory.created.erase(order.job);
+      auto deleted = co_await delete_snapshot_job(services, cluster, order.job);
+      if (!deleted.done()) {
+        co_return deleted;
+      }
+    }
     co_return refused("spec.backup.target was changed before the Job was created.");
   }
   auto making = make_snapshot_job(services,
