@@ -191,7 +191,7 @@ Step decide_job(const api::Restore& restore, const Observation& seen) {
     return nothing_sent(
         "ScratchEvicted",
         fmt::format("The node evicted the Job's pod: {} Restore again with the snapshot's size in "
-                    "spec.source.expectedSize, or with a scratchVolume.",
+                    "spec.source.expectedSize, or with spec.scratchVolume.",
                     abridged(as_sentence(seen.out_of_disk), kLongestPodTrouble / 2)));
   }
   if (begins_again(restore, seen)) {

@@ -1,6 +1,8 @@
 // One Job, and what it says at its end.
 #include "restore_fixture.hpp"
 
+#include "baokeeper/api/backup/stuck_job.hpp"
+
 namespace baokeeper::operations::restore {
 namespace restore_execution_test {
 
@@ -91,6 +93,19 @@ TEST_F(RestoreExecution, WhatWasRefusedIsNotToldAsDone) {
   EXPECT_EQ(came_to(create_job, {}), create_job);
 }
 
+TEST_F(RestoreExecution, AnOutdatedJobIsMadeAnewOnlyIfItHasNotClaimed) {
+  create();
+  job_is(JobKind::NeverScheduled);
+  seen.job_outdated = true;
+  EXPECT_EQ(decided().change, Change::Commit);
+  seen.cluster->unverified = "the new image has no signature";
+  EXPECT_EQ(decided().change, Change::None);
+  seen.cluster->unverified.clear();
+  claim();
+  EXPECT_EQ(decided().change, Change::None);
+  EXPECT_EQ(decided().act, Act::None);
+}
+
 TEST_F(RestoreExecution, AJobThatDoesNotStartIsGivenUpUnlessItClaimed) {
   create();
   for (const auto& [kind, reason] : {std::pair{JobKind::NeverScheduled, "RestoreJobNotScheduled"},
@@ -98,8 +113,13 @@ TEST_F(RestoreExecution, AJobThatDoesNotStartIsGivenUpUnlessItClaimed) {
                                      std::pair{JobKind::CannotStart, "RestoreJobCannotStart"}}) {
     job_is(kind);
     EXPECT_TRUE(decided().wait);
-    EXPECT_EQ(decided().until, seen.now + kStartPatience);
-    seen.now += kStartPatience;
+    EXPECT_EQ(decided().change, Change::None);
+    EXPECT_EQ(decided().until, seen.now + api::kUsualJobStart);
+    const WallTime end = seen.now + kStartPatience;
+    seen.now += api::kUsualJobStart;
+    EXPECT_EQ(decided().change, Change::Report);
+    EXPECT_EQ(decided().until, end);
+    seen.now = end;
     EXPECT_EQ(decided().change, Change::Fail);
     EXPECT_EQ(decided().reason, reason);
     seen.now -= kStartPatience;

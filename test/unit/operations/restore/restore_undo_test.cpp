@@ -2,6 +2,8 @@
 #include "../../../../src/operations/restore/undo/undo.hpp"
 #include "restore_fixture.hpp"
 
+#include "baokeeper/api/backup/stuck_job.hpp"
+
 namespace baokeeper::operations::restore {
 namespace restore_undo_test {
 
@@ -70,8 +72,12 @@ TEST_F(RestoreUndo, AJobThatNeverEndsIsGivenUp) {
 TEST_F(RestoreUndo, AJobWithoutANodeHoldsItUpForThreeMinutes) {
   begin_snapshot();
   snapshot_job_is(JobKind::NeverScheduled);
-  EXPECT_EQ(decided().until, seen.now + kUndoStartPatience);
-  seen.now += kUndoStartPatience;
+  const WallTime end = seen.now + kUndoStartPatience;
+  EXPECT_EQ(decided().until, seen.now + api::kUsualJobStart);
+  seen.now += api::kUsualJobStart;
+  EXPECT_EQ(go().change, Change::Report);
+  EXPECT_EQ(decided().until, end);
+  seen.now = end;
   EXPECT_EQ(go().change, Change::FailSnapshot);
 }
 
