@@ -80,7 +80,7 @@ reasons:
     blocks_ready: true
     means: An object with a name that the cluster needs belongs to somebody else, and was left alone.
     do: >-
-      Rename or delete it, or rename the cluster. For servers of the other API group, the message has the command that [moves
+      Rename or delete it, or rename the cluster. For servers of the other API group, `kubectl baokeeper status` prints the command that [moves
       them](../install.md#change-the-api-group).
   CRDOutdated:
     under: [Degraded=True, Event]

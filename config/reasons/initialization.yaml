@@ -56,17 +56,23 @@ reasons:
     means: >-
       The operator's policy, written by an earlier release or another operator, lacks rights. After the API server's signing keys
       change, neither operator nor Jobs can log in. The message says if upgrades to 2.7 are affected.
-    do: Run the message's command [before then](../operations/login.md#when-the-api-servers-signing-keys-change).
+    do: >-
+      Run `kubectl baokeeper create-login` with an administrator's token [before
+      then](../operations/login.md#when-the-api-servers-signing-keys-change). On EKS the keys change every seven days.
   OperatorLoginRefused:
     under: [Degraded=True, Event]
     means: OpenBao refuses the logins of the operator and its Jobs.
-    do: Run the message's command, which installs the current signing keys.
+    do: >-
+      Run `kubectl baokeeper create-login` with an administrator's token. It installs the API server's current signing keys, whose change is the usual
+      cause.
   LoginTrustsStranger:
     under: [Degraded=True, Event]
     means: >-
       One of the operator's mounts [trusts a signing key](../operations/login.md#whom-the-mounts-trust) that is neither this
       Kubernetes' nor the peer's: that of a removed standby, of a lost Kubernetes, or one that somebody added.
-    do: Run the message's command. If nobody knows the key, look in the audit log for logins at that mount.
+    do: >-
+      `kubectl baokeeper status` prints the command that replaces the keys or disables the mount. If nobody knows the key, look in the audit log for
+      logins at that mount.
   PoliciesReplaced:
     under: [Event]
     means: The operator's policies lacked rights, or were an earlier release's, and were replaced.

@@ -69,7 +69,7 @@ reasons:
     under: [Event]
     means: The operator may not read a mount's configuration, so it cannot tell whether the servers reach what it names.
     do: >-
-      Check the egress rules yourself, or add the paths from the message to policy `openbao-operator`. The connections of a database
+      Check the egress rules yourself, or add read and list on the paths from the message to policy `openbao-operator`. The connections of a database
       mount can show passwords and client keys.
   TokenReviewNotAllowed:
     under: [Degraded=True, Event]
@@ -83,4 +83,4 @@ reasons:
   ClientConfigNotCopied:
     under: [Degraded=True, Event]
     means: A namespace of `spec.clientConfig.namespaceSelector` did not get the ConfigMap with the CA.
-    do: Give the operator the right from the message, remove the ConfigMap that is in the way, or narrow the selector.
+    do: Let the operator list namespaces and write ConfigMaps there, remove the ConfigMap that is in the way, or narrow the selector.

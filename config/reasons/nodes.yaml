@@ -2,7 +2,7 @@ title: Nodes
 reasons:
   NodeNotResponding:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
-    means: A server and its node have stopped answering. The message names the node, and since when.
+    means: Servers and their nodes have stopped answering. Kubernetes does not move such a pod by itself.
     do: Bring the node back, or [go on without it](../runbooks/node-gone.md).
   NodeLost:
     under: [Job, status.backup, Event]

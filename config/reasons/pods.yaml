@@ -48,7 +48,8 @@ reasons:
   PodMissing:
     under: [Degraded=True]
     means: A quota, Pod Security or a webhook refuses a pod.
-    do: Run `kubectl describe statefulset NAME`.
+    do: >-
+      Raise the quota, if the message names one. Otherwise `kubectl describe statefulset NAME` says what refuses the pod.
   ServerExits:
     under: [Degraded=True]
     means: A server exits at once. Its volume may hold data and is left alone.
@@ -59,7 +60,9 @@ reasons:
   Terminating:
     under: [Degraded=True, Event]
     means: A finalizer or an unresponsive node holds a deleted pod.
-    do: Use `--force` only if the node is off for good; otherwise two servers may write to one volume.
+    do: >-
+      Start the program that set the finalizer, or remove the finalizer if that program is gone for good. Delete the pod with `--force` only if the
+      node is off for good; otherwise two servers may write to one volume.
   PodFailed:
     under: [Degraded=True]
     means: A pod failed, and Kubernetes gave no reason.

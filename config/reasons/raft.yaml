@@ -39,7 +39,8 @@ reasons:
     means: >-
       The leader looks healthy, but its requests hang or fail, because its disk or an audit device does. The message says why it was not
       [killed](../operations/health.md#a-leader-that-does-not-serve).
-    do: If the other servers are Ready, delete the leader's pod as the message says. Then repair the disk or the device.
+    do: >-
+      If the other servers are Ready, delete the leader's pod. Then repair the disk or the device.
   ServerNotServing:
     under: [Degraded=True, Event]
     means: The named disk, audit device or network of a server hangs or fails. Its pod is not Ready if another server does better.
@@ -51,13 +52,15 @@ reasons:
     under: [Degraded=True, Event]
     means: A majority of the servers runs and is unsealed, and none leads. No data is lost.
     do: >-
-      Kill a former leader that hangs, as the message says, or repair the network between the pods (port 8201). If too few of these
-      servers vote, bring the others back, or run kubectl baokeeper recover.
+      Kill a former leader that hangs, or repair the network between the pods (port 8201). Servers that an earlier release has started must also reach
+      the API server. A server that has just joined or was removed has no vote: if too few vote, bring the others back, or run `kubectl baokeeper
+      recover`.
   ServerDataDiffers:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
     blocks_ready: true
     means: Servers with [older volumes](../operations/return.md#velero) have elected each other, and this one had applied later writes. Its data differs for good, so it is stopped.
-    do: '[Replace its volume](../operations/volumes.md#one-server) with the command in the message.'
+    do: >-
+      [Replace its volume](../operations/volumes.md#one-server), which gives those writes up. `kubectl baokeeper status` prints the command.
   ServerCannotLead:
     under: [Upgrading=False, Degraded=True, Stalled=True, OpenBaoRestore, Event]
     means: >-
@@ -97,14 +100,17 @@ reasons:
     means: >-
       A server of `spec.replicas` does not vote, or is about to lose its vote. The operator
       [promotes it](../operations/votes.md) once it has caught up.
-    do: Nothing, unless the message has a command, or names a server that does not catch up.
+    do: >-
+      Nothing, unless a server does not catch up, or the operator may not change votes. Then `kubectl baokeeper status` prints the commands: run them
+      one at a time, while the servers are up. Or give policy `openbao-operator` update on `sys/storage/raft/promote` and `sys/storage/raft/demote`.
   UnexpectedVoter:
     under: [Ready=False, Reconciling=True, Degraded=True, Stalled=True, Event]
     blocks_ready: true
     means: >-
       A standby's server, a read replica or an unknown server votes, or is about to. The operator
       [demotes it](../operations/votes.md) when the quorum holds without it.
-    do: Nothing, unless the message has a command, or says that servers have to come back first.
+    do: >-
+      Bring back servers that are away. If the operator may not change votes, `kubectl baokeeper status` prints the commands.
   ServerPromoted:
     under: [Event]
     means: The operator took one of the cluster's servers off OpenBao's list of non-voters.
@@ -121,7 +127,8 @@ reasons:
     under: [Degraded=True, Event]
     blocks_ready: true
     means: "No server may leave: nobody leads, or one that stays does not vote and follow."
-    do: Bring the named server back, or give it a new volume as the message says. A replacement of volumes waits for the shrink.
+    do: >-
+      Bring the named server back, or give it a new volume as `kubectl baokeeper status` says. A replacement of volumes waits for the shrink.
   RaftKnowsOldNames:
     under: [Degraded=True, Event]
     means: The volumes were copied from another namespace, and Raft has the old DNS names, so nobody is elected.
@@ -133,7 +140,9 @@ reasons:
     means: >-
       A server [caught up by a snapshot](../operations/read-replicas.md#after-catching-up-by-a-snapshot) and has waited 90 s for its
       restart, or 10 s as one of two voters.
-    do: Bring the other servers back. With two voters, run `bao operator step-down`, or delete the pod when writes may stop for 15 s.
+    do: >-
+      Bring the other servers back. The operator restarts a server at most once in five minutes. With two voters, run `bao operator step-down`, or
+      delete the pod when writes may stop for 15 s.
   AutopilotRefused:
     under: [Degraded=True]
     blocks_ready: true
@@ -142,13 +151,16 @@ reasons:
   AutopilotConfigJWTPrerequisitesMissing:
     under: [Degraded=True]
     means: The operator cannot log in to a self-initialized cluster, or may not write its autopilot settings.
-    do: Check role and policy `openbao-operator` of mount `jwt-operator`.
+    do: >-
+      Run `kubectl baokeeper create-login`, or check role and policy `openbao-operator` of mount `jwt-operator`.
   AutopilotNotSent:
     under: [Degraded=True, Event]
     means: >-
       The autopilot settings changed (`minQuorum` follows `spec.replicas`), and the operator has neither `selfInit.oidc` nor a valid
       root token.
-    do: Run the message's command and set annotation `openbao.org/autopilot-sent`, or put a token into Secret `NAME-root-token`.
+    do: >-
+      `kubectl baokeeper status` prints the commands that send them and set annotation `openbao.org/autopilot-sent`. Or put a token into Secret
+      `NAME-root-token`, with key `token` and label `openbao.org/cluster=NAME`.
   AllReadReplicasReady:
     under: [ReadReplicasReady=True]
     means: &AllReadReplicasReady All read replicas are ready, or not all.
@@ -169,4 +181,5 @@ reasons:
     under: [Degraded=True, Stalled=True, Event]
     blocks_ready: true
     means: The PVC of a read replica may hold another cluster's data.
-    do: Follow the message.
+    do: >-
+      Delete the PVC and its pod if you do not need that data. The read replica then joins with an empty volume.

@@ -7,7 +7,9 @@ reasons:
   RestoreFromFailed:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
     means: The restore that `spec.restoreFrom` asks for has failed. The cluster is empty and serves nobody.
-    do: Correct what the message names. The operator tries again after an edit, and every two minutes.
+    do: >-
+      Correct what the message names; the OpenBaoRestore's status has the whole error. The operator tries again after an edit, and every two minutes.
+      A snapshot from before a rotation [needs the key of its time](../operations/seals.md#older-snapshots).
   RestoreFromRemoved:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
     means: "`spec.restoreFrom` was removed before the data had arrived."

@@ -63,11 +63,13 @@ reasons:
     means: >-
       The cluster is [a copy](../operations/drills.md#a-copy-must-be-isolated), so its servers reach only their seal, although
       `spec.network` allows more. A copy of volumes does not reach a cloud seal before you name its networks.
-    do: If the original is off for good, remove the annotation `openbao.org/copy-of`. Otherwise set the annotation that the message names.
+    do: >-
+      If the original is off for good, remove the annotation `openbao.org/copy-of`. Otherwise set the annotation that `kubectl baokeeper status`
+      names.
   CopyNotIsolated:
     under: [Degraded=True, Stalled=True, Event, Job]
     means: The volumes were [copied from another namespace](../operations/return.md#into-another-namespace), and nothing proves that their servers cannot act as the original. None starts. Or a restore was to bring the snapshot of a copy into a cluster that is not isolated, and has sent nothing.
-    do: Put right what the message names, or set the annotation in it. The operator checks again by itself. For a restore, set [`replacesOriginal`](../operations/drills.md#a-copy-that-is-kept).
+    do: Put right what the message names, or set the annotation that `kubectl baokeeper status` prints. The operator checks again by itself. For a restore, set [`replacesOriginal`](../operations/drills.md#a-copy-that-is-kept).
   RestoreTestStarted:
     under: [Event]
     means: &RestoreTestStarted A test began, ended in this way, or cannot begin.

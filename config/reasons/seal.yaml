@@ -16,11 +16,11 @@ reasons:
   ServerSealed:
     under: [Degraded=True, Event]
     means: >-
-      A server cannot open its data: the key is wrong, the KMS refuses (which it retries), or somebody sealed it. `kubectl logs POD -c openbao` says which.
+      A server cannot open its data: the key is wrong, the KMS refuses (which it retries), somebody sealed it, or it has not finished joining. `kubectl logs POD -c openbao` says which.
     do: >-
-      Annotate the immutable Secret `NAME-unseal-key` with `openbao.org/by-hand=REASON`, and put the right key into it with
-      `kubectl replace --force`. Then delete all sealed pods of a
-      node together: the node caches the wrong key while one remains.
+      Delete the pod, and the server unseals itself when it starts. If the static key is wrong, annotate the immutable Secret `NAME-unseal-key` with
+      `openbao.org/by-hand=REASON`, and put the right key into it with `kubectl replace --force`. Then delete all sealed pods of a node together: the
+      node caches the wrong key while one remains.
   SealUnavailable:
     under: [Degraded=True, Event]
     means: A server cannot start, because its KMS is down or refuses its login.
@@ -51,7 +51,7 @@ reasons:
     means: The Secret holds another key than the one whose fingerprint is in status. A restarted server would stay sealed.
     do: >-
       **Restart nothing.** Delete the Secret, which is restored from its copy; without a copy, see UnsealKeyMissing. Only if the new key
-      is right, set annotation `openbao.org/seal-key-accepted` as the message says.
+      is right, set annotation `openbao.org/seal-key-accepted` as `kubectl baokeeper status` says.
   UnsealKeyInvalid:
     under: [Degraded=True]
     means: The Secret does not hold 32 bytes.
@@ -76,7 +76,8 @@ reasons:
   SealKeysAwaited:
     under: [Degraded=True, Event]
     means: A seal change waits for recovery keys.
-    do: Each key holder runs the message's command.
+    do: >-
+      Each key holder runs the command that `kubectl baokeeper status` prints.
   SealChangeBegun:
     under: [Event]
     means: &SealChangeBegun A seal change or key rotation began or ended.

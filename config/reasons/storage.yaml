@@ -70,7 +70,7 @@ reasons:
     means: Every volume is empty. Nothing is started on them.
     do: >-
       Remount the disks and delete the pods, [promote a standby](../operations/standby.md#the-primary-loses-its-data), or [start again from the bucket](../recovery/worst-day.md#start-again-from-the-bucket). To start
-      empty, set the message's annotation, which is valid for this loss only. The old root token stays as `NAME-root-token-DATE`, and returns if a restore brings its data back.
+      empty, set the annotation that `kubectl baokeeper status` prints, which is valid for this loss only. The old root token stays as `NAME-root-token-DATE`, and returns if a restore brings its data back.
   DataLossAccepted:
     under: [Event]
     means: You accepted the loss, and an empty cluster starts.

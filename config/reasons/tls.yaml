@@ -42,7 +42,8 @@ reasons:
   ACMECertificateMissing:
     under: [Degraded=True]
     means: The ACME directory has issued no certificate, so clients cannot connect. Raft is unaffected.
-    do: Run the message's command, and check [the requirements](../operations/certificates.md#from-an-acme-directory).
+    do: >-
+      Look for `acme` in the leader's log, and check [the requirements](../operations/certificates.md#from-an-acme-directory).
   AuthorityRenewed:
     under: [Event]
     means: The operator renewed its CA with the same key, a year before expiry.

@@ -1,8 +1,11 @@
 #include "secrets.hpp"
 
+#include "ways.hpp"
+
 #include "baokeeper/api/labels.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/base/base64.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/resources/unowned.hpp"
 
 #include <fmt/format.h>
@@ -138,16 +141,17 @@ void note_foreign(Pass& pass, const std::string& kind, const std::string& name) 
   const bool named_after_account =
       !text_at(pass.cluster.spec, schema::kSpec.serviceAccount.name).empty() &&
       (name == api::role_name(pass.cluster) || name == api::role_binding_name(pass.cluster));
-  pass.problem(
+  const std::string object = lower(kind) + "/" + name;
+  pass.problem(stalling(
       "ForeignObject",
-      fmt::format("{0} {1} exists and does not belong to this cluster. It is left as it "
-                  "is; rename or delete it, or {2}.",
-                  kind,
-                  name,
-                  named_after_account
-                      ? "give this cluster an account of its own in spec.serviceAccount.name"
-                      : "give the OpenBaoCluster another name"),
-      true);
+      fmt::format(
+          "The operator needs the name of {} {}, which exists and does not belong to this cluster.",
+          kind,
+          name),
+      {way::remove(object, "Only if nothing else needs it"),
+       named_after_account
+           ? way::edit("spec.serviceAccount.name", "Or, to give this cluster an account of its own")
+           : way::repair(object, "Or give the OpenBaoCluster another name")}));
 }
 
 Sensitive<std::string> random_seal_key() {

@@ -287,9 +287,9 @@ Request request_for(api::Action action) {
   switch (action) {
     case api::Action::Restart:
       return {.ask = [](Desk& desk) { edit(desk, R"({"runtime": {"restartAt": "crossed"}})"); },
-              .event = "restarts with the changed template"};
+              .event = "restarts with the new settings"};
     case api::Action::Repair:
-      return {.ask = make_cache_stale, .event = "has old data in its cache."};
+      return {.ask = make_cache_stale, .event = "after catching up from a snapshot."};
     case api::Action::Recreate:
       return {.ask = correct_unbound_claim, .event = "PVCMadeAnew"};
     case api::Action::StepDown:

@@ -90,7 +90,7 @@ class AwsKms(LiveStory):
         lost = next(pod for pod in self.vault.pods() if pod["metadata"]["name"] != leader)
         self.vault.kill_pod(lost)
         said = self.vault.wait_condition("Degraded", "ServerSealed", seconds=180)
-        self.assertIn("tries again by itself", said["message"])
+        self.assertIn("refuses its key", said["message"])
         self.assertTrue(self.vault.write(self.vault.leader_endpoint(), "kept", "still"))
         self.kms.decrypts = True
         self.vault.wait_running()

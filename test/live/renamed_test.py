@@ -42,10 +42,10 @@ class Renamed(LiveStory):
         restored = self.restore(f"{self.vault.namespace}-b")
 
         found = restored.wait_condition("Degraded", "RaftKnowsOldNames", "True", 180)
-        self.assertIn(f"POD.vault.{self.vault.namespace}.svc", found["message"])
+        self.assertIn(f"vault.{self.vault.namespace}.svc", found["message"])
         self.assertEqual(restored.condition("Available")["status"], "False")
 
-        self.assertIn(f"kubectl baokeeper recover vault -n {restored.namespace}", found["message"])
+        self.assertIn("Recover", restored.ways_out("RaftKnowsOldNames"))
         recovering.survey(restored)
         recovering.approve(restored)
         recovering.wait_over(restored)

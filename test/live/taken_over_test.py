@@ -2,13 +2,10 @@
 Then a person asks for an upgrade, which brings our pods."""
 
 import contextlib
-import os
-import subprocess
-import tempfile
 import time
 
 from dev.sandbox import world
-from dev.stage import CLUSTER_CACHE
+from dev.stage.clients import plugin
 from dev.stage.clients.cluster import NEWER_VERSION, OLDER_VERSION, VERSION
 from dev.stage.clients.writer import Writer
 from dev.stage.waiting import until
@@ -66,36 +63,18 @@ class TakenOver(LiveStory):
 
     def test_a_target_login_works_and_the_missing_rights_come_with_one_command(self):
         with self.taken_over("selfinit", VERSION, target=True) as (cluster, writer):
-            told = cluster.wait_condition("Degraded", "LoginKeysNotFollowed", "True")["message"]
+            cluster.wait_condition("Degraded", "LoginKeysNotFollowed", "True")
             cluster.change(version=NEWER_VERSION)
             refused = cluster.wait_condition("Upgrading", "PreflightFailed", "False", 240)
             self.assertIn("MountsSupported", refused["message"])
 
-            self.run_as_told(cluster, told.partition("with a token of your own: ")[2].rstrip("."))
+            self.assertEqual(cluster.ways_out("LoginKeysNotFollowed"), ["CreateLogin"])
+            done = plugin.run("create-login", cluster.name, "-n", cluster.namespace, BAO_TOKEN=cluster.token())
+            self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             cluster.change(upgrade={"requests": {"retry": "1"}})
             self.wait_upgraded(cluster, NEWER_VERSION)
             cluster.wait_condition("Degraded", "Reconciling", "False", 120)
             print(f"{cluster}: longest gap {writer.gap_since(0)[0]:.3f} s", flush=True)
-
-    def run_as_told(self, cluster, command):
-        """In a shell, as a person would who has `bao` and a token."""
-        leader = cluster.leader_endpoint()
-        with tempfile.NamedTemporaryFile("w", suffix=".crt") as authority:
-            authority.write(cluster.ca())
-            authority.flush()
-            environment = {
-                "PATH": f"{CLUSTER_CACHE / f'openbao-{VERSION}'}:{os.environ['PATH']}",
-                "HOME": tempfile.gettempdir(),
-                "BAO_ADDR": f"https://{leader.address}:8200",
-                "BAO_CACERT": authority.name,
-                "BAO_TLS_SERVER_NAME": leader.server_name,
-                "BAO_TOKEN": cluster.token(),
-            }
-            words = ["sh", "-c", command]
-            done = subprocess.run(
-                words, env=environment, capture_output=True, text=True, check=False, timeout=60
-            )
-        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
 
 if __name__ == "__main__":

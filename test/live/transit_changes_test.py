@@ -134,8 +134,8 @@ class TransitChanges(LiveStory):
         stays("the server to run", lambda: self.vault.identities() == before, 2)
         certificates.put(self.vault.namespace, SECRET, {"token": token.encode()})
         self.vault.touch()
-        said = self.vault.wait_condition("Degraded", "SecretChanged", "True")
-        self.assertIn("spec.runtime.restartAt", said["message"])
+        self.vault.wait_condition("Degraded", "SecretChanged", "True")
+        self.assertEqual(self.vault.ways_out("SecretChanged"), ["Restart"])
         self.assertNotIn(token, str(self.vault.status()))
         self.assertEqual(self.vault.identities(), before)
 

@@ -123,6 +123,12 @@ class Cluster(Servers):
         until(f"{self} to be Running", self.is_running, seconds, last=self.describe)
         return self
 
+    def ways_out(self, reason):
+        """Of the problems with that reason, each as "ACTION SUBJECT VALUE"."""
+        problems = [one for one in self.status().get("problems", []) if one["reason"] == reason]
+        ways = [way for one in problems for way in one.get("waysOut", [])]
+        return [" ".join(way[key] for key in ("action", "subject", "value") if way.get(key)) for way in ways]
+
     def wait_running_pods(self, count, seconds=180):
         """Until so many pods are Ready, whatever else is going on."""
         ready = lambda: sum(is_ready(pod) for pod in self.pods()) == count

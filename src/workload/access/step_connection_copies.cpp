@@ -3,6 +3,7 @@
 // are listed twice a minute, and only for clusters that have a selector.
 #include "../steps.hpp"
 #include "../tls/client_authority.hpp"
+#include "../ways.hpp"
 #include "shared_objects.hpp"
 
 #include "baokeeper/base/hash.hpp"
@@ -153,14 +154,15 @@ async::Task<Next> step_connection_copies(Pass& pass) {
     co_return Next::Continue;
   }
   if (!done) {
-    pass.problem(
+    pass.problem(degrading(
         kNotCopied,
-        fmt::format("ConfigMap {} could not be copied for "
-                    "spec.clientConfig.namespaceSelector: {}. The operator must be allowed "
-                    "to list namespaces and to write ConfigMaps there, and overwrites "
-                    "none of somebody else's.",
+        fmt::format("The operator cannot copy ConfigMap {} to the clients' namespaces: {}",
                     resources::connection_copy_name(pass.cluster),
-                    done.error().message));
+                    excerpt(done.error().message, 150)),
+        {way::repair({},
+                     "Let the operator list namespaces and write ConfigMaps there, or remove a "
+                     "ConfigMap that is in the way"),
+         way::edit("spec.clientConfig.namespaceSelector")}));
   }
   next_list = now + kNamespacesPoll;
   pass.requeue_after(kNamespacesPoll);

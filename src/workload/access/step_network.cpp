@@ -10,6 +10,7 @@
 #include "../objects/live_set.hpp"
 #include "../return/prove_isolation.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/api/operation.hpp"
@@ -35,14 +36,13 @@ std::uint64_t hash_network_settings(const api::Cluster& cluster) {
 void report_unread(Pass& pass, const servers::MountNeeds& needs) {
   const auto& before = pass.memory.access.mounts;
   if (!needs.unread.empty() && (before == nullptr || before->unread != needs.unread)) {
-    pass.event(false,
-               "MountsNotChecked",
-               "Reconcile",
-               fmt::format("The operator may not read {}, so it cannot tell whether the servers "
-                           "reach what these mounts connect to. Check spec.network.egressRules "
-                           "yourself. Or add read and list on them to policy openbao-operator, "
-                           "which then sees the passwords and keys that these paths show.",
-                           fmt::join(needs.unread, ", ")));
+    pass.event(
+        false,
+        "MountsNotChecked",
+        "Reconcile",
+        fmt::format("The operator may not read {}, so check yourself that spec.network.egressRules "
+                    "lets the servers reach what these mounts connect to.",
+                    some_of(std::vector<std::string>(needs.unread.begin(), needs.unread.end()))));
   }
 }
 
@@ -97,10 +97,12 @@ async::Task<void> refresh_mounts(Pass& pass) {
 
 void report_mounts(Pass& pass, const servers::MountNeeds& needs, bool asks_for_review) {
   if (pass.memory.access.review_denied && !asks_for_review) {
-    pass.problem("TokenReviewNotAllowed",
-                 fmt::format("Logins at {} fail, because the servers may not review tokens. Set "
-                             "spec.serviceAccount.tokenReview: true.",
-                             fmt::join(needs.review_with_pod, ", ")));
+    pass.problem(
+        degrading("TokenReviewNotAllowed",
+                  fmt::format("Logins at {} fail, because the servers may not review tokens.",
+                              some_of(std::vector<std::string>(needs.review_with_pod.begin(),
+                                                               needs.review_with_pod.end()))),
+                  {way::set("spec.serviceAccount.tokenReview", true)}));
   }
   if (needs.destinations.empty()) {
     return;
@@ -110,7 +112,8 @@ void report_mounts(Pass& pass, const servers::MountNeeds& needs, bool asks_for_r
   if (std::string why =
           resources::why_mounts_are_cut_off(pass.cluster, needs.destinations, &api_server);
       !why.empty()) {
-    pass.problem("MountUnreachable", std::move(why));
+    pass.problem(
+        degrading("MountUnreachable", std::move(why), {way::edit("spec.network.egressRules")}));
   }
 }
 
@@ -118,7 +121,7 @@ void report_mounts(Pass& pass, const servers::MountNeeds& needs, bool asks_for_r
 
 async::Task<Next> step_clients_admitted(Pass& pass) {
   if (std::string why = resources::why_clients_are_shut_out(pass.cluster); !why.empty()) {
-    pass.problem("ClientsNotAdmitted", std::move(why));
+    pass.problem(degrading("ClientsNotAdmitted", std::move(why), {way::edit("spec.network")}));
   }
   co_return Next::Continue;
 }
@@ -128,29 +131,27 @@ async::Task<Next> step_copy_isolated(Pass& pass) {
     co_await remove_proof(pass);  // an operator that has lost its lease may have made some late
   }
   const api::Cluster& cluster = pass.cluster;
+  const auto original = cluster.annotation(api::kCopyOfAnnotation);
+  const auto end_isolation = [] {
+    return way::annotate(api::kCopyOfAnnotation, "", "Only if the original is off for good");
+  };
   if (resources::lacks_kms_networks(cluster)) {
-    pass.problem("CopyIsolated",
-                 fmt::format("The cluster is a copy of {0}, so its servers may not reach every "
-                             "address, as their seal would need. Annotate it with the networks of "
-                             "the seal and its plugins: {1}=CIDR,CIDR. If the original is off for "
-                             "good: kubectl -n {2} annotate openbaocluster {3} {4}-",
-                             cluster.annotation(api::kCopyOfAnnotation),
-                             api::kKmsNetworksAnnotation,
-                             cluster.key.namespace_,
-                             cluster.key.name,
-                             api::kCopyOfAnnotation));
+    pass.problem(
+        degrading("CopyIsolated",
+                  fmt::format("The cluster is an isolated copy of {}, so its servers cannot reach "
+                              "their seal. Name the seal's networks in annotation {}.",
+                              original,
+                              api::kKmsNetworksAnnotation),
+                  {way::repair({}, "Its value is a list of CIDRs with commas between them"),
+                   end_isolation()}));
   } else if (api::is_kept_copy(cluster) && api::asks_for_egress(cluster) &&
              cluster.annotation(api::kCopyIntendedAnnotation) != "true") {
-    pass.problem("CopyIsolated",
-                 fmt::format("The cluster is a copy of {}, so its servers reach only their seal, "
-                             "whatever spec.network allows. To keep it so, annotate it with "
-                             "{}=true. If the original is off for good: kubectl -n {} annotate "
-                             "openbaocluster {} {}-",
-                             cluster.annotation(api::kCopyOfAnnotation),
-                             api::kCopyIntendedAnnotation,
-                             cluster.key.namespace_,
-                             cluster.key.name,
-                             api::kCopyOfAnnotation));
+    pass.problem(degrading(
+        "CopyIsolated",
+        fmt::format("The cluster is a copy of {}, so its servers reach only their seal, whatever "
+                    "spec.network allows.",
+                    original),
+        {way::annotate(api::kCopyIntendedAnnotation, "true", "To keep it so"), end_isolation()}));
   }
   co_return Next::Continue;
 }

@@ -3,6 +3,7 @@
 // Without that one, it asks whether a person has given the right, and says how.
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "shared_objects.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -99,22 +100,18 @@ async::Task<void> check_given_right(Pass& pass, Error why) {
     pass.failed(allowed.error(), "The servers' right to review tokens could not be checked");
     co_return;
   }
-  const std::string confirmation =
-      allowed ? std::string()
-              : fmt::format(
-                    "; then say so, because the operator may not check it: kubectl -n {} annotate "
-                    "openbaocluster {} {}=true",
-                    pass.cluster.key.namespace_,
-                    pass.cluster.key.name,
-                    servers::kTokenReviewGranted);
-  pass.problem(kReviewNotAllowed,
-               fmt::format("spec.serviceAccount.tokenReview is true, and the operator cannot give "
-                           "the servers that right ({}), so Kubernetes logins fail. Install its "
-                           "chart with tokenReview.enabled: true, or run: {}{}",
-                           why.message,
-                           servers::token_review_command(pass.cluster),
-                           confirmation),
-               true);
+  Ways ways{way::repair()};
+  if (!allowed) {
+    ways.push_back(way::annotate(
+        servers::kTokenReviewGranted, "true", "After that, because the operator may not check it"));
+  }
+  pass.problem(
+      stalling(kReviewNotAllowed,
+               fmt::format("Kubernetes logins fail, because the operator cannot let the servers "
+                           "review tokens: {} Set tokenReview.enabled in its chart, or run: {}",
+                           excerpt(why.message, 100),
+                           servers::token_review_command(pass.cluster)),
+               std::move(ways)));
   pass.poll_after(std::chrono::seconds{15});
 }
 

@@ -2,6 +2,7 @@
 
 #include "../health/decide_trouble.hpp"
 #include "../rollout/restart_pod.hpp"
+#include "../ways.hpp"
 #include "decide_initialization.hpp"
 #include "former_tokens.hpp"
 
@@ -28,13 +29,38 @@ bool would_move_in(const api::Cluster& cluster) {
   return api::move_from(cluster) && !api::move_in_status(cluster);
 }
 
-std::string way_to_snapshots(const api::Cluster& cluster) {
-  return at(cluster.spec, schema::kSpec.backup).is_object() && !api::restore_from(cluster)
-             ? fmt::format(
-                   "set spec.restoreFrom.cluster to {}, and this message then has the command that "
-                   "brings the last backup back",
-                   cluster.key.name)
-             : "restore a snapshot into a new cluster";
+/// What brings the data back, then what gives it up. `word` accepts the loss. `has_others`: volumes
+/// of other servers are left.
+Ways ways_after_loss(const Observation& seen, const std::string& word, bool has_others) {
+  const api::Cluster& cluster = seen.cluster;
+  Ways ways;
+  if (has_others) {
+    ways.push_back(
+        way::recover("To go on from a volume that is left, which may be newer than any backup"));
+  }
+  ways = joined(std::move(ways), way::to_other_site(cluster));
+  const bool restores = api::restore_from(cluster).has_value();
+  if (!restores && at(cluster.spec, schema::kSpec.backup).is_object()) {
+    ways.push_back(way::set("spec.restoreFrom.cluster",
+                            cluster.key.name.c_str(),
+                            "If the data is lost, to bring the last backup back"));
+  }
+  std::vector<std::string> pods;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    pods.push_back(pod.name);
+  }
+  if (!pods.empty()) {
+    ways.push_back(
+        way::delete_pods(pods, "If the disks were only not mounted, and are mounted now"));
+  }
+  ways.push_back(way::annotate(
+      api::kAcknowledgeLossAnnotation,
+      word,
+      fmt::format("Only if the data is lost for good, to {}",
+                  restores                 ? "restore the snapshot of spec.restoreFrom"
+                  : would_move_in(cluster) ? "move in from the servers in spec.moveFrom"
+                                           : "start again with an empty cluster")));
+  return ways;
 }
 
 std::string random_word() {
@@ -122,28 +148,14 @@ async::Task<void> ask_about_loss(Pass& pass, bool lost) {
   const auto is_data = [](const auto* claim) { return claim->name().starts_with("data-"); };
   const bool kept = std::ranges::count_if(claims, is_data) > std::ssize(pass.observe().claims);
   pass.problem(
-      kDataLost,
-      fmt::format(
-          "{}Every {} found its volume empty, so the operator starts nothing. If the "
-          "disks are only not mounted, mount them and delete the pods. {}If the data is "
-          "lost, {}. To {} instead: kubectl -n {} "
-          "annotate --overwrite openbaocluster {} {}={}",
-          copies ? "The read replicas may hold the last copy of the data, and an empty cluster "
-                   "deletes their volumes: kubectl baokeeper recover goes on from one. "
-          : kept ? "Other servers have left volumes, which may be newer than any snapshot: kubectl "
-                   "baokeeper recover reads them. "
-                 : "",
-          copies ? "voter" : "server",
-          api::standby_advice(pass.cluster),
-          way_to_snapshots(pass.cluster),
-          api::restore_from(pass.cluster) ? "restore the snapshot of spec.restoreFrom here"
-          : would_move_in(pass.cluster)   ? "move in from the servers in spec.moveFrom"
-                                          : "start again with an empty cluster",
-          pass.cluster.key.namespace_,
-          pass.cluster.key.name,
-          api::kAcknowledgeLossAnnotation,
-          word),
-      true);
+      stalling(kDataLost,
+               fmt::format("Every {} found its volume empty, so the operator starts nothing.{}",
+                           copies ? "voter" : "server",
+                           copies ? " The read replicas may hold the last copy of the data, and an "
+                                    "empty cluster deletes their volumes."
+                           : kept ? " The volumes of earlier servers may still hold the data."
+                                  : ""),
+               ways_after_loss(pass.observe(), word, copies || kept)));
 }
 
 }  // namespace baokeeper::workload

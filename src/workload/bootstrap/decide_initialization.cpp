@@ -3,6 +3,7 @@
 #include "../health/active_server.hpp"
 #include "../raft/decide_members.hpp"
 #include "../raft/decide_membership.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/names.hpp"
@@ -20,8 +21,11 @@ namespace {
 
 using InitializationDecisionKind = InitializationDecision::Kind;
 
-InitializationDecision ask(Reason reason, std::string message) {
-  return {InitializationDecisionKind::AskPerson, std::move(reason), std::move(message)};
+InitializationDecision ask(Reason reason, std::string message, Ways ways) {
+  return {InitializationDecisionKind::AskPerson,
+          std::move(reason),
+          std::move(message),
+          std::move(ways)};
 }
 
 /// Volumes of other servers that may hold what this cluster made of an earlier initialisation. None
@@ -116,17 +120,14 @@ InitializationDecision decide_on_old_volumes(const Observation& seen) {
     }
   }
   std::string message =
-      "An earlier cluster had this name. If it left its volumes, the servers start again with its "
-      "data and wait for a leader.";
+      "The servers start on the volumes of an earlier cluster of this name, and wait for a leader.";
   if (!sealed.empty()) {
-    message += fmt::format(
-        " Sealed: {}. If that lasts, Secret {} does not have the key that sealed the volumes: put "
-        "the right key back and delete the pods.",
-        fmt::join(sealed, ", "),
-        api::unseal_key_name(seen.cluster));
+    message += fmt::format(" Sealed: {}. If that lasts, check the key in Secret {}.",
+                           some_of(sealed),
+                           api::unseal_key_name(seen.cluster));
   }
   if (!empty.empty()) {
-    message += fmt::format(" Without data: {}.", fmt::join(empty, ", "));
+    message += fmt::format(" Without data: {}.", some_of(empty));
   }
   return {InitializationDecisionKind::Wait, "ServersReturning", std::move(message)};
 }
@@ -212,22 +213,24 @@ InitializationDecision decide_initialization(const Observation& seen, TokenSecre
     }
     return ask(
         "RootTokenLost",
-        fmt::format("Server {1} is initialized, and the operator has no root token for it: the "
-                    "answer was lost, or somebody else initialized it. To start over, delete "
-                    "PersistentVolumeClaim data-{1} and pod {1}; if you have the token, create "
-                    "Secret {0}-root-token with key \"token\" and label openbao.org/cluster={0}.",
-                    name,
-                    pod));
+        fmt::format(
+            "{1} is initialized, but the operator has no root token. If you have it, create Secret "
+            "{0}-root-token with key \"token\" and label openbao.org/cluster={0}.",
+            name,
+            pod),
+        {way::repair(), way::wipe(pod, "Only if it holds nothing that you need, to start over")});
   }
   if (others_may_have_data(seen)) {
     return ask(
         "VolumesOfAnotherLife",
-        fmt::format(
-            "Server {0} is empty, but other servers have volumes ({1} and so on). Initializing now "
-            "would start a second cluster beside their data. Restore the volume of server 0, or "
-            "delete the other PersistentVolumeClaims if their data is not needed.",
-            pod,
-            api::volume_claim_name(cluster, 1)));
+        fmt::format("{} is empty, but the volumes of other servers may hold data, so the operator "
+                    "does not initialize it.",
+                    pod),
+        {way::repair("pvc/data-" + pod, "To keep the data, restore this volume"),
+         way::repair(
+             {},
+             fmt::format("Only if their data is not needed, delete the other PVCs, such as {}",
+                         api::volume_claim_name(cluster, 1)))});
   }
   if (cluster.self_init()) {
     return {
@@ -240,11 +243,12 @@ InitializationDecision decide_initialization(const Observation& seen, TokenSecre
       return {InitializationDecisionKind::DropToken, {}, {}};
     case TokenSecret::Foreign:
     case TokenSecret::Ours:
-      return ask(
-          "RootTokenSecretExists",
-          fmt::format("Secret {0}-root-token already exists, but the server is not initialized: it "
-                      "is of another cluster. Rename or delete it, and the initialization goes on.",
-                      name));
+      return ask("RootTokenSecretExists",
+                 fmt::format("The cluster cannot be initialized, because Secret {}-root-token "
+                             "exists already, from another cluster.",
+                             name),
+                 {way::remove(fmt::format("secret/{}-root-token", name),
+                              "After saving it, if that cluster still needs it")});
     case TokenSecret::Missing:
       break;
   }

@@ -7,6 +7,8 @@
 // that is another UID, all servers start with the data that they have, and nothing is initialised.
 #pragma once
 
+#include "../ways.hpp"
+
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
@@ -35,6 +37,7 @@ struct InitializationDecision {
   Kind kind = Kind::Wait;
   Reason reason;
   std::string message;
+  Ways ways{};  // of AskPerson
 };
 
 InitializationDecision decide_initialization(const Observation& seen, TokenSecret secret);

@@ -1,6 +1,7 @@
 #include "init_values.hpp"
 
 #include "../secrets.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/init_values.hpp"
 #include "baokeeper/api/restore_from/restore_from.hpp"
@@ -23,13 +24,15 @@ async::Task<bool> has_init_values(Pass& pass) {
       if (found && secret_value(*found, key)) {
         continue;
       }
-      pass.problem("InitValueMissing",
-                   fmt::format("spec.selfInit.requests take a value from key \"{}\" of Secret {}, "
-                               "which {}. Create it, and the first server starts.",
+      pass.problem(
+          stalling("InitValueMissing",
+                   fmt::format("spec.selfInit.requests needs key \"{}\" of Secret {}, which {}. "
+                               "Create it, and the first server starts.",
                                key,
                                name,
-                               found ? "has no such key" : "is not there"),
-                   true);
+                               found ? "has no such key" : "does not exist"),
+                   {way::repair(),
+                    way::edit("spec.selfInit.requests", "If it names the wrong Secret or key")}));
       pass.poll_after(std::chrono::seconds{10});
       co_return false;
     }

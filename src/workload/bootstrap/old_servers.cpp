@@ -4,6 +4,7 @@
 #include "../login/create_login.hpp"
 #include "../secrets.hpp"
 #include "../standby/peer_site.hpp"
+#include "../ways.hpp"
 #include "complete_initialization.hpp"
 
 #include "baokeeper/api/move_in.hpp"
@@ -30,12 +31,13 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
   }
   auto value = found ? secret_value(*found, key) : std::nullopt;
   if (!value) {
-    pass.problem("OldServersSecretMissing",
-                 fmt::format("spec.moveFrom names Secret {}, which {}. Create it with key \"{}\".",
+    pass.problem(
+        stalling("OldServersSecretMissing",
+                 fmt::format("spec.moveFrom needs key \"{}\" of Secret {}, which {}. Create it.",
+                             key,
                              name,
-                             found ? "has no such key" : "is not there",
-                             key),
-                 true);
+                             found ? "has no such key" : "does not exist"),
+                 {way::repair(), way::edit("spec.moveFrom", "If it names the wrong Secret")}));
     pass.poll_after(std::chrono::seconds{10});
     co_return std::nullopt;
   }
@@ -114,12 +116,12 @@ async::Task<void> receive_data(Pass& pass) {
   }
   pass.poll_after(std::chrono::seconds{2});
   if (!is_transient(made.error().kind)) {
-    pass.problem("OldTokenRefused",
-                 fmt::format("The new servers lead, and the operator cannot make its own login "
-                             "there: {}. Put the token of an administrator into Secret {}.",
-                             made.error().message,
-                             from->token_secret),
-                 true);
+    pass.problem(stalling("OldTokenRefused",
+                          fmt::format("Put an administrator's token into Secret {}. The operator "
+                                      "cannot create its login with the present one: {}",
+                                      from->token_secret,
+                                      excerpt(made.error().message)),
+                          {way::repair("secret/" + from->token_secret)}));
   }
 }
 

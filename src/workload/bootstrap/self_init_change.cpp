@@ -1,5 +1,7 @@
 #include "self_init_change.hpp"
 
+#include "../ways.hpp"
+
 namespace baokeeper::workload {
 
 void note_self_init_change(Pass& pass) {
@@ -11,10 +13,10 @@ void note_self_init_change(Pass& pass) {
     pass.workload.self_init_applied = now;  // made by others, or by a version that kept no record
   }
   if (pass.workload.self_init_applied->hash != now.hash) {
-    pass.problem("SelfInitChanged",
-                 "spec.selfInit was changed, which has no effect: the operator reads it only when "
-                 "it creates the cluster. Set it back, and make the change in OpenBao itself.",
-                 true);
+    pass.problem(stalling("SelfInitChanged",
+                          "spec.selfInit was changed, but it counts only when a cluster is "
+                          "created. Set it back, and make the change in OpenBao itself.",
+                          {way::edit("spec.selfInit")}));
   }
 }
 

@@ -13,6 +13,7 @@
 #include "../secrets.hpp"
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "complete_initialization.hpp"
 #include "decide_initialization.hpp"
 #include "old_servers.hpp"
@@ -152,16 +153,14 @@ async::Task<bool> keep_token(Pass& pass, bao::InitResponse answer) {
     co_await clock.sleep_until(next);
   }
   tell_loss(pass, "RootTokenLost");
-  pass.problem(
+  pass.problem(stalling(
       "RootTokenLost",
-      fmt::format("Secret {} could not be created for two minutes ({}), so the only root token is "
-                  "lost. The server holds no data: let the operator create that Secret, then "
-                  "delete PersistentVolumeClaim data-{} and pod {} to start over.",
+      fmt::format("The only root token is lost, because Secret {} could not be created: {}",
                   api::root_token_name(pass.cluster),
-                  last,
-                  api::pod_name(pass.cluster, 0),
-                  api::pod_name(pass.cluster, 0)),
-      true);
+                  excerpt(last)),
+      {way::wipe(
+          api::pod_name(pass.cluster, 0),
+          "Once the operator may create that Secret, to start over; the server holds no data")}));
   co_return false;
 }
 
@@ -216,8 +215,10 @@ async::Task<void> initialize(Pass& pass, PodView pod, bool& kept) {
     } else if (!is_transient(answer.error().kind)) {
       // Whoever initialised it has the token: that volume is never given up for ours.
       pass.workload.initialization_volume.clear();
-      pass.problem("InitializationFailed",
-                   fmt::format("The server refused to be initialized: {}", answer.error().message));
+      pass.problem(
+          degrading("InitializationFailed",
+                    "OpenBao refuses to be initialized: " + excerpt(answer.error().message, 180),
+                    {way::read_log(pod.name)}));
     }
     // Whatever became of the request, the server's next answer tells.
     pass.requeue_after(std::chrono::seconds{2});
@@ -316,21 +317,22 @@ async::Task<void> accept_return(Pass& pass) {
 async::Task<void> verify_token(Pass& pass, PodView pod, kube::Object secret) {
   auto token = secret_value(secret, "token");
   if (!token) {
-    pass.problem("RootTokenInvalid",
-                 fmt::format("Secret {} has no key \"token\".", api::root_token_name(pass.cluster)),
-                 true);
+    pass.problem(stalling("RootTokenInvalid",
+                          fmt::format("Secret {} has no key \"token\". Put the root token there.",
+                                      api::root_token_name(pass.cluster)),
+                          {way::repair("secret/" + api::root_token_name(pass.cluster))}));
     co_return;
   }
   const auto alive = co_await pass.services.bao.lookup_self(pass.endpoint(pod), std::move(*token));
   if (alive.is(ErrorKind::Forbidden)) {
-    pass.problem(
-        "RootTokenInvalid",
-        fmt::format(
-            "The server does not know the token in Secret {}: it is of an earlier cluster. Put the "
-            "right token there, or delete PersistentVolumeClaim data-{} and its pod to start over.",
-            api::root_token_name(pass.cluster),
-            api::pod_name(pass.cluster, 0)),
-        true);
+    const std::string name = api::root_token_name(pass.cluster);
+    pass.problem(stalling("RootTokenInvalid",
+                          fmt::format("OpenBao does not know the token in Secret {}, which is from "
+                                      "an earlier cluster. Put the right one there.",
+                                      name),
+                          {way::repair("secret/" + name),
+                           way::wipe(api::pod_name(pass.cluster, 0),
+                                     "Only if it holds nothing that you need, to start over")}));
     co_return;
   }
   const bool released = co_await keep_secret(pass, std::move(secret));
@@ -413,7 +415,7 @@ async::Task<Next> step_initialization(Pass& pass) {
     if (decision.kind == InitializationDecisionKind::AskPerson) {
       tell_loss(pass, decision.reason);
       note_life(pass);
-      pass.problem(decision.reason, decision.message, true);
+      pass.problem(stalling(decision.reason, decision.message, decision.ways));
       pass.poll_after(std::chrono::seconds{15});
     } else if (decision.kind == InitializationDecisionKind::Wait) {
       const bool soon = decision.reason == "SelfInitRunning";

@@ -1,5 +1,7 @@
 #include "deletion_in_move.hpp"
 
+#include "../ways.hpp"
+
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 
@@ -49,16 +51,19 @@ bool waits_for_move(Pass& pass) {
     return true;
   }
   const bool retain = pass.cluster.deletion_policy() == api::DeletionPolicy::Retain;
-  pass.problem("DeletionDuringMove",
-               fmt::format("The old servers cannot take over again, because the data has this "
-                           "cluster's seal, and they stop serving without the new ones. {} To go "
-                           "on with the deletion: {}",
-                           retain ? "Volumes and keys are kept, and the same manifest brings the "
-                                    "cluster back."
-                                  : "spec.deletionPolicy deletes the only usable copy of the data: "
-                                    "set it to Retain to keep that.",
-                           way_out),
-               true);
+  Ways ways{way::annotate(api::kDeleteDuringMoveAnnotation,
+                          "true",
+                          "To go on with the deletion, which also stops the old servers")};
+  if (!retain) {
+    ways.insert(ways.begin(), way::set("spec.deletionPolicy", "Retain", "First, to keep the data"));
+  }
+  pass.problem(stalling(
+      "DeletionDuringMove",
+      fmt::format("The deletion waits, because the old servers cannot serve without the new ones "
+                  "any more. {}",
+                  retain ? "Volumes and keys would be kept."
+                         : "spec.deletionPolicy would delete the only usable copy of the data."),
+      std::move(ways)));
   return true;
 }
 

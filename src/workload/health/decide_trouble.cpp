@@ -4,6 +4,7 @@
 #include "../raft/decide_membership.hpp"
 #include "../return/old_names.hpp"
 #include "../storage/decide_room.hpp"
+#include "../ways.hpp"
 #include "active_server.hpp"
 
 #include "baokeeper/api/move_in.hpp"
@@ -16,7 +17,6 @@
 #include "baokeeper/api/seal_change.hpp"
 #include "baokeeper/api/seal_location.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/quorum.hpp"
 
@@ -54,34 +54,98 @@ bool is_lost(const Observation& seen, const ServerSet& set, const PodView& pod) 
   return pod.lost_since || (is_unheard(set, pod) && witness_of_silence(seen, pod) != nullptr);
 }
 
-/// The servers that take no part, each with why.
-std::vector<std::string> away(const Observation& seen) {
-  std::vector<std::string> list;
+/// The servers that take no part.
+struct AwayServers {
+  std::vector<std::string> names;
+  std::vector<std::string> sealed;
+  std::vector<std::string> empty;  // of their volumes
+
+  /// For the first one that can come back with its data.
+  api::WayOut bring_back() const {
+    const auto first = std::ranges::find_if(
+        names, [this](const std::string& name) { return std::ranges::count(empty, name) == 0; });
+    return way::bring_back("pod/" + (first == names.end() ? names.front() : *first));
+  }
+};
+
+AwayServers away(const Observation& seen) {
+  AwayServers found;
   for (int ordinal = 0; ordinal < wanted_pods(seen); ++ordinal) {
     const auto pod = seen.pods.find(ordinal);
-    std::string why;
-    if (pod == seen.pods.end()) {
-      why = "no pod";
-    } else if (is_sealed(seen, ordinal)) {
-      why = "sealed";
-    } else if (pod->second.waits_for_name) {
-      why = "its volume is empty";
-    } else if (room_of(seen, ordinal) == VolumeRoom::Full) {
-      why = "its volume is full";
-    } else if (!pod->second.ready) {
-      why = pod_trouble(pod->second, seen.now);
-      why = why.empty() ? "not Ready" : why;
-    } else if (is_lost(seen, seen, pod->second)) {
-      why = kNodeNotResponding;
+    const bool exists = pod != seen.pods.end();
+    const std::string name = pod_name(seen, ordinal);
+    if (exists && is_sealed(seen, ordinal)) {
+      found.sealed.push_back(name);
+    } else if (exists && pod->second.waits_for_name) {
+      found.empty.push_back(name);
+    } else if (exists && pod->second.ready && room_of(seen, ordinal) != VolumeRoom::Full &&
+               !is_lost(seen, seen, pod->second)) {
+      continue;
     }
-    if (!why.empty()) {
-      list.push_back(fmt::format("{} ({})", pod_name(seen, ordinal), why));
-    }
+    found.names.push_back(name);
   }
-  return list;
+  return found;
 }
 
-void add_sealed(const Observation& seen, std::vector<api::Problem>& found) {
+/// The problem of a cluster without a leader. Its timer runs on when the cause changes.
+api::Problem without_leader(api::Problem problem) {
+  problem.subject = "no leader";
+  return problem;
+}
+
+/// A static key that differs from the one in status is reported as UnsealKeyChanged, unless a
+/// person has accepted it.
+bool has_proven_key(const api::Cluster& cluster) {
+  return cluster.initialized() &&
+         !kube::text_at(cluster.status, {"workload", "sealKeyFingerprint"}).empty() &&
+         cluster.annotation(api::kSealKeyAcceptedAnnotation).empty() &&
+         !api::gets_other_seal(cluster.status);
+}
+
+api::Problem sealed_problem(const Observation& seen,
+                            const std::vector<std::string>& names,
+                            bool all_join) {
+  const auto problem = [&names](const std::string& cause, Ways ways) {
+    return degrading("ServerSealed",
+                     fmt::format("OpenBao is sealed in {}{}", some_of(names), cause),
+                     std::move(ways),
+                     names);
+  };
+  const auto location = kube::text_at(seen.cluster.status, {"workload", "sealKeyLocation"});
+  if (!location.empty() && location != api::seal_key_location(seen.cluster)) {
+    return problem(
+        fmt::format(
+            ", because spec.unseal names another key than the one of the data. Set it back to {}",
+            excerpt(location)),
+        {way::edit("spec.unseal")});
+  }
+  const api::WayOut log = way::read_log(names.front());
+  if (all_join && seen.cluster.initialized() && !api::follows_peer(seen.cluster)) {
+    return problem(", which has begun to join and does not have the leader's data yet.",
+                   {log, way::delete_pods(names, "If that lasts, to start the join again")});
+  }
+  if (!api::has_static_seal(seen.cluster)) {
+    return problem(
+        ". Somebody sealed it, or the seal of spec.unseal refuses its key or credentials.",
+        {way::delete_pods(names, "If somebody sealed it, or the credentials were changed"),
+         log,
+         way::edit("spec.unseal", "If the log says \"failed to unseal core\"")});
+  }
+  if (has_proven_key(seen.cluster)) {
+    return problem(", although the unseal key is right. It unseals itself when its pod restarts.",
+                   {way::delete_pods(names), log});
+  }
+  return problem(
+      fmt::format(". Somebody sealed it, or Secret {} does not hold the key of the data.",
+                  api::unseal_key_name(seen.cluster)),
+      {way::delete_pods(names, "If somebody sealed it, or once the right key is back"),
+       log,
+       way::edit("spec.unseal", "If it names the wrong key")});
+}
+
+void add_sealed(const Observation& seen,
+                const std::set<std::string>& joining,
+                std::vector<api::Problem>& found) {
   const bool no_keys =
       !kube::text_at(seen.cluster.status, {"workload", "initialization", "sealRefusal"}).empty();
   if (api::with_former_seal(seen.cluster) || no_keys) {
@@ -96,46 +160,10 @@ void add_sealed(const Observation& seen, std::vector<api::Problem>& found) {
   if (names.empty()) {
     return;
   }
-  const std::string list = listed(names);
-  const auto location = kube::text_at(seen.cluster.status, {"workload", "sealKeyLocation"});
-  if (!location.empty() && location != api::seal_key_location(seen.cluster)) {
-    found.push_back(
-        {"ServerSealed",
-         fmt::format("Sealed: {}. The data is sealed with the key at \"{}\", and "
-                     "spec.unseal names another one. Set spec.unseal back; nothing is "
-                     "lost. Once every server is Ready, the data can move to another key.",
-                     list,
-                     location),
-         false,
-         list});
-    return;
-  }
-  if (!api::has_static_seal(seen.cluster)) {
-    found.push_back(
-        {"ServerSealed",
-         fmt::format("Sealed: {}. \"kubectl logs {} -c openbao\" says \"failed to unseal "
-                     "core\" where the key of spec.unseal may not be used or is "
-                     "another one; the server tries again by itself, with the credentials that it "
-                     "was started with. Where these were changed since, or somebody sealed it, "
-                     "delete its pod.",
-                     list,
-                     names.front()),
-         false,
-         list});
-    return;
-  }
-  found.push_back(
-      {"ServerSealed",
-       fmt::format("Sealed: {0}. Either somebody sealed it, or key \"key\" of Secret {1} is not "
-                   "the one that its volume was sealed with: \"kubectl logs {2} -c openbao\" says "
-                   "\"failed to unseal core\" then. Put the right key back (the Secret is "
-                   "immutable: annotate it with openbao.org/by-hand=REASON, then kubectl replace "
-                   "--force); a server reads it only when it starts, so delete the pod afterwards.",
-                   list,
-                   api::unseal_key_name(seen.cluster),
-                   names.front()),
-       false,
-       list});
+  const bool all_join = std::ranges::all_of(
+      names, [&joining](const std::string& name) { return joining.contains(name); });
+  found.push_back(sealed_problem(seen, names, all_join));
+  found.back().subject = listed(names);
 }
 
 /// The first one speaks for all: as a rule they have the same cause.
@@ -150,20 +178,15 @@ void add_cannot_lead(const Observation& seen, std::vector<api::Problem>& found) 
   if (!first) {
     return;
   }
+  const std::string& name = seen.pods.at(first->ordinal).name;
   found.push_back(
-      {first->reason,
-       fmt::format("{}{} Correct the cause in spec, or take the last change back. If the cause was "
-                   "elsewhere and is gone, delete pod {}.",
-                   nobody_can_lead(seen) ? "No server leads. " : "",
-                   first->message,
-                   seen.pods.at(first->ordinal).name),
-       true,
-       "setup"});
-}
-
-std::string recover_command(const Observation& seen) {
-  return fmt::format(
-      "kubectl baokeeper recover {} -n {}", seen.cluster.key.name, seen.cluster.key.namespace_);
+      stalling(first->reason,
+               (nobody_can_lead(seen) ? "No server leads. " : "") + excerpt(first->message, 220),
+               {way::edit("spec", "To correct the cause, or to take the last change back"),
+                way::read_log(name),
+                way::delete_pods({name}, "If the cause was not in spec, and is gone")},
+               {name}));
+  found.back().subject = "setup";
 }
 
 /// Half of the volumes or more are empty, so the other servers can never elect a leader, although
@@ -197,27 +220,24 @@ std::optional<api::Problem> lost_majority_of_volumes(const Observation& seen) {
   const bool may_refuse = !seen.cluster.initialized() && seen.cluster.self_init() &&
                           others == std::vector{pod_name(seen, 0)} && seen.pods.contains(0) &&
                           !seen.pods.at(0).ready;
-  const std::string never_created = may_refuse
-                                        ? fmt::format(
-                                              ". Only if \"kubectl logs {0} -c openbao\" says "
-                                              "\"self-initialization failed\", there is no "
-                                              "data: correct spec.selfInit, then delete "
-                                              "PersistentVolumeClaim data-{0} and pod {0}.",
-                                              others.front())
-                                        : "";
-  return api::Problem{
-      "QuorumLost",
-      fmt::format(
-          "No server leads, and none can be elected: the volumes of {0} are empty. If those "
-          "disks are only not mounted, mount them and delete the pods. {4}Otherwise keep the "
-          "volume of {1}, which may hold newer data than any backup, and go on from it: {2}{3}",
-          listed(empty),
-          listed(others),
-          recover_command(seen),
-          never_created,
-          api::standby_advice(seen.cluster)),
-      true,
-      "no leader"};
+  Ways ways = joined(
+      {way::recover(fmt::format("To go on from the data of {}, which may be newer than any backup",
+                                some_of(others)))},
+      way::to_other_site(seen.cluster));
+  ways.push_back(
+      way::delete_pods(empty, "If their disks were only not mounted, and are mounted now"));
+  if (may_refuse) {
+    ways.push_back(way::wipe(
+        others.front(),
+        "Only if its log says \"self-initialization failed\", after correcting spec.selfInit"));
+  }
+  return without_leader(stalling("QuorumLost",
+                                 fmt::format("No server can be elected, because too many volumes "
+                                             "are empty: those of {}. Keep the data of {}.",
+                                             some_of(empty),
+                                             some_of(others)),
+                                 std::move(ways),
+                                 empty));
 }
 
 /// A leader from such volumes would replace the standby's data, so the pods wait for a person.
@@ -226,34 +246,22 @@ std::optional<api::Problem> behind_standby(const Observation& seen) {
   if (std::ranges::none_of(seen.pods, [](const auto& one) { return one.second.behind_standby; })) {
     return std::nullopt;
   }
-  const auto& key = seen.cluster.key;
-  std::string keep;
   if (api::standby_status(seen.cluster).value_or(api::StandbyStatus{}).has_diverged()) {
-    return api::Problem{"QuorumLost",
-                        "The servers do not start, because their volumes come from a backup. " +
-                            api::standby_advice(seen.cluster),
-                        true,
-                        "no leader"};
+    return without_leader(stalling("QuorumLost",
+                                   "The servers do not start, because their volumes come from a "
+                                   "backup and the other site has led without them.",
+                                   way::to_other_site(seen.cluster)));
   }
+  Ways ways;
   if (peer) {
-    keep = fmt::format(
-        "To keep its data, run kubectl baokeeper recover {} -n {} at that site, and then here: "
-        "kubectl baokeeper rejoin {} -n {}. ",
-        peer->name,
-        peer->namespace_,
-        key.name,
-        key.namespace_);
+    ways = {{api::Remedy::Recover, api::site_text(peer), {}, "To keep the standby's data"},
+            {api::Remedy::Rejoin, {}, {}, "After that, to make this site its standby"}};
   }
-  return api::Problem{
-      "QuorumLost",
-      fmt::format(
-          "The servers do not start, because their volumes come from a backup, and the standby "
-          "has later writes or does not answer. They start by themselves if all its servers answer "
-          "and have none. {}To go on without the standby and such writes: {}",
-          keep,
-          recover_command(seen)),
-      true,
-      "no leader"};
+  ways.push_back(way::recover("To go on without the standby, and give up its later writes"));
+  return without_leader(stalling("QuorumLost",
+                                 "The servers do not start, because their volumes come from a "
+                                 "backup, and the standby has later writes or does not answer.",
+                                 std::move(ways)));
 }
 
 bool majority_answers(const Observation& seen) {
@@ -269,64 +277,66 @@ api::Problem no_leader_elected(const Observation& seen) {
   for (const auto& [ordinal, pod] : seen.green.pods) {
     const bool votes = colours && colours->phase >= api::BlueGreenPhase::Promoting;
     if (votes && is_lost(seen, seen.green, pod)) {
-      return {
+      return degrading(
           "QuorumLost",
-          fmt::format(
-              "No server leads, so nothing can be written. Votes were moving to the new servers, "
-              "and too many are away with node {}, which runs {}. Bring that node back. Only when "
-              "it is gone for good, go on from a volume that is left: {}",
-              pod.node,
-              pod.name,
-              recover_command(seen)),
-          false,
-          "no leader"};
+          fmt::format("No server leads, because node {} took too many voters with it while votes "
+                      "moved to the new servers.",
+                      pod.node),
+          {way::bring_back("node/" + pod.node), way::recover("Only if the node is gone for good")},
+          {pod.name});
     }
     if (votes && !pod.running) {
-      return {kNoLeaderElected,
-              fmt::format("No server leads, so nothing can be written. The new server {0} has a "
-                          "vote by now, and does not run: kubectl -n {1} describe pod {0}. If it "
-                          "cannot come back, go on from an old server's volume: {2}",
-                          pod.name,
-                          pod.ns,
-                          recover_command(seen)),
-              true,
-              "no leader"};
+      return stalling(
+          kNoLeaderElected,
+          fmt::format("No server leads, because the new server {} has a vote and does not run.",
+                      pod.name),
+          {way::bring_back("pod/" + pod.name), way::recover("Only if it cannot come back")},
+          {pod.name});
     }
-  }
-  std::string advice = "Look at the servers' logs and at the network between the pods (port 8201).";
-  const auto is_of_earlier_release = [&seen](const auto& one) {
-    const PodView& pod = one.second;
-    return pod.ready &&
-           (!pod.watches || (api::forwards_reads(seen.cluster) && !pod.forwards_reads));
-  };
-  if (std::ranges::any_of(seen.pods, is_of_earlier_release)) {
-    advice += " Servers that an earlier release has started must also reach the API server.";
-  }
-  if (const auto missing = away(seen); !missing.empty()) {
-    advice = fmt::format(
-        "It may need {}: a server that has just joined or was removed has no vote. {} Only when "
-        "too many voters are gone for good: {}",
-        listed(missing),
-        advice,
-        recover_command(seen));
   }
   for (const auto& [ordinal, pod] : seen.pods) {
     const auto server = seen.servers.find(ordinal);
     const bool is_silent = pod.deleting || server == seen.servers.end() || !server->second.answered;
     if (pod.running && pod.labelled_active && is_silent) {
-      advice = fmt::format(
-          "{0} led last, does not answer and has not ended, so its data volume data-{0} or an "
-          "audit "
-          "device may hang. Kill it: kubectl -n {1} delete pod {0} --grace-period=1",
-          pod.name,
-          pod.ns);
+      return degrading(kNoLeaderElected,
+                       fmt::format("No server leads, because the last leader {0} neither answers "
+                                   "nor ends. Its volume data-{0} or an audit device may hang.",
+                                   pod.name),
+                       {way::kill(pod.name, "To let another server lead")},
+                       {pod.name});
     }
   }
-  return {kNoLeaderElected,
-          "No server leads, so nothing can be written, although a majority runs and is unsealed. " +
-              advice,
-          false,
-          "no leader"};
+  const std::string start = "No server leads, although a majority runs and is unsealed.";
+  const api::WayOut log =
+      way::read_log(pod_name(seen, seen.servers.empty() ? 0 : seen.servers.begin()->first));
+  if (const AwayServers missing = away(seen); !missing.names.empty()) {
+    Ways ways;
+    if (missing.empty.size() < missing.names.size()) {
+      ways.push_back(missing.bring_back());
+    }
+    if (missing.sealed.size() < missing.names.size()) {
+      ways.push_back(way::recover("Only if too many voters have lost their volumes for good"));
+    }
+    ways.push_back(log);
+    return degrading(kNoLeaderElected,
+                     fmt::format("{} Not all of them may have a vote, so the election may need {}.",
+                                 start,
+                                 some_of(missing.names)),
+                     std::move(ways),
+                     missing.names);
+  }
+  const auto is_of_earlier_release = [&seen](const auto& one) {
+    const PodView& pod = one.second;
+    return pod.ready &&
+           (!pod.watches || (api::forwards_reads(seen.cluster) && !pod.forwards_reads));
+  };
+  return degrading(
+      kNoLeaderElected,
+      fmt::format(
+          "{} Check that the pods reach each other on port 8201{}.",
+          start,
+          std::ranges::any_of(seen.pods, is_of_earlier_release) ? ", and the API server" : ""),
+      {way::repair(), log});
 }
 
 void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) {
@@ -336,9 +346,13 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
       !advice_for_refused_volume(seen).empty()) {
     return;
   }
-  const std::vector<std::string> missing = away(seen);
+  const AwayServers absent = away(seen);
+  const std::vector<std::string>& missing = absent.names;
   if (may_have_old_names(seen)) {
-    found.push_back({kOldNames, old_names_message(seen), true, "no leader"});
+    found.push_back(without_leader(
+        stalling(kOldNames,
+                 old_names_message(seen),
+                 {way::recover("To give Raft the new names, which loses nothing")})));
     return;
   }
   if (auto lost = behind_standby(seen).or_else([&] { return lost_majority_of_volumes(seen); })) {
@@ -362,38 +376,51 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
     return;
   }
   if (missing.empty() || majority_answers(seen)) {
-    found.push_back(no_leader_elected(seen));
+    found.push_back(without_leader(no_leader_elected(seen)));
     return;
   }
-  const std::string who =
-      fmt::format("Away: {}. Bring them back (kubectl describe pod NAME says what each waits for).",
-                  listed(missing));
-  found.push_back(
-      {"QuorumLost",
-       fmt::format(
-           "No server leads, so nothing can be read or written: a majority of the servers "
-           "has to run and to reach each other. {} {}Only when they are gone for good, go on "
-           "from a volume that is left: {}",
-           who,
-           api::standby_advice(seen.cluster),
-           recover_command(seen)),
-       false,
-       "no leader"});
+  const bool only_sealed =
+      !absent.sealed.empty() &&
+      2 * std::ssize(missing) - 2 * std::ssize(absent.sealed) < wanted_pods(seen);
+  Ways ways{absent.bring_back()};
+  if (!only_sealed) {
+    ways = joined(std::move(ways), way::to_other_site(seen.cluster));
+    ways.push_back(
+        way::recover("Only if they are gone for good, to go on from a volume that is left"));
+  }
+  found.push_back(without_leader(
+      degrading("QuorumLost",
+                fmt::format("No server leads, so nothing can be read or written. {}: {}.",
+                            absent.sealed == missing ? "Sealed" : "Away",
+                            some_of(missing)),
+                std::move(ways),
+                missing)));
 }
 
-void add_missing_pods(const Observation& seen, std::vector<api::Problem>& found) {
-  const std::string list = listed(missing_pods(seen));
-  if (list.empty()) {
+void add_missing_pods(const Observation& seen,
+                      const std::optional<TightQuota>& quota,
+                      std::vector<api::Problem>& found) {
+  const std::vector<std::string> names = missing_pods(seen);
+  if (names.empty()) {
     return;
   }
-  found.push_back({"PodMissing",
-                   fmt::format("The StatefulSet does not get to make {}: a quota, Pod Security or "
-                               "an admission webhook may refuse it. Its Events say why: kubectl "
-                               "describe statefulset {}.",
-                               list,
-                               api::stateful_set_name(seen.cluster)),
-                   false,
-                   list});
+  std::string cause = "Pod Security, a quota or an admission webhook may refuse it.";
+  Ways ways{
+      way::repair("statefulset/" + api::stateful_set_name(seen.cluster), "Its Events say why")};
+  if (quota) {
+    cause = fmt::format("ResourceQuota {} has {} left of {}.",
+                        quota->name,
+                        quota->used_up ? "nothing" : "little",
+                        quota->resource);
+    ways.insert(quota->used_up ? ways.begin() : ways.end(),
+                way::repair("resourcequota/" + quota->name, "To raise the quota"));
+  }
+  found.push_back(
+      degrading("PodMissing",
+                fmt::format("The StatefulSet cannot create {}. {}", some_of(names), cause),
+                std::move(ways),
+                names));
+  found.back().subject = listed(names);
 }
 
 }  // namespace
@@ -450,12 +477,14 @@ bool nobody_can_lead(const Observation& seen) {
          !api::follows_peer(seen.cluster);
 }
 
-std::vector<api::Problem> find_trouble(const Observation& seen) {
+std::vector<api::Problem> find_trouble(const Observation& seen,
+                                       const std::set<std::string>& joining,
+                                       const std::optional<TightQuota>& quota) {
   std::vector<api::Problem> found;
   add_cannot_lead(seen, found);
-  add_sealed(seen, found);
+  add_sealed(seen, joining, found);
   add_lost_quorum(seen, found);
-  add_missing_pods(seen, found);
+  add_missing_pods(seen, quota, found);
   return found;
 }
 

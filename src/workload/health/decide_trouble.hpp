@@ -6,6 +6,9 @@
 // it has no elapsed time, no count of tries, and no words of a registry that differ with every try.
 #pragma once
 
+#include "../ways.hpp"
+#include "quota.hpp"
+
 #include "baokeeper/api/problem.hpp"
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
@@ -31,8 +34,11 @@ inline constexpr Reason kNoLeaderElected = "NoLeaderElected";
 
 inline constexpr Reason kNodeNotResponding = "NodeNotResponding";
 
-/// The most telling first. REQUIRES: the servers were asked.
-std::vector<api::Problem> find_trouble(const Observation& seen);
+/// The most telling first. `joining`: servers that were empty and have not been unsealed since.
+/// `quota`: what may refuse a pod that is missing. REQUIRES: the servers were asked.
+std::vector<api::Problem> find_trouble(const Observation& seen,
+                                       const std::set<std::string>& joining = {},
+                                       const std::optional<TightQuota>& quota = {});
 
 /// Some servers are unsealed, and each of them is known to be unable to lead.
 bool nobody_can_lead(const Observation& seen);
@@ -54,30 +60,33 @@ std::string listed(const std::vector<std::string>& names);
 /// a container ends again and again.
 Reason pod_trouble(const PodView& pod, WallTime now);
 
-/// Of a pod that waits for its volume: whose class it is, and what can be changed. "" where that is
-/// not what it waits for. `field`: the block of spec that asks for the volume.
-std::string volume_awaited(const PodView& pod,
-                           const ClaimView* claim,
-                           std::string_view field = "spec.storage");
+/// Of a pod of `set` that waits for a new volume. `field`: the block of spec that asks for it.
+std::optional<api::Problem> volume_awaited(const PodView& pod,
+                                           const ServerSet& set,
+                                           std::string_view field = "spec.storage");
 
-/// The sentence of that trouble, with what to do.
-std::string pod_trouble_message(const PodView& pod, const Reason& reason);
+/// That trouble, with its ways out. Its sentence also fits several pods.
+api::Problem pod_problem(const PodView& pod, const Reason& reason);
 
-/// The same for kNodeNotResponding.
-std::string lost_node_message(const PodView& pod, WallTime since);
+struct LostServer {
+  std::string pod;
+  std::string node;
+  WallTime since;
+  bool answers = false;  // so its machine is on
+};
 
-/// The same for a pod that has a volume and finds no node, while another server leads.
-std::string unschedulable_message(const PodView& pod,
-                                  const ClaimView& claim,
-                                  const api::Cluster& cluster,
-                                  const ServerSet& set);
+/// One kNodeNotResponding for all of them. REQUIRES: there is one.
+api::Problem lost_nodes_problem(const std::vector<LostServer>& lost);
 
-/// The way out of a blue-green run that waits for a server in vain, as a sentence to append.
-/// A rollback needs a leader, so it is "" without one.
-std::string rollback_advice(const Observation& seen);
+/// Of a pod that has a volume and finds no node, while another server leads.
+api::Problem unschedulable_problem(const PodView& pod,
+                                   const ClaimView& claim,
+                                   const api::Cluster& cluster,
+                                   const ServerSet& set);
 
-/// The part of it that does not change with every try of the node.
-std::string pod_trouble_start(const PodView& pod, const Reason& reason);
+/// Out of a blue-green run that waits for a server in vain. None without a leader, which a rollback
+/// needs.
+Ways rollback_ways(const Observation& seen);
 
 /// A pod that was just made is allowed to wait for its volume and its node.
 inline constexpr std::chrono::seconds kSchedulingPatience{15};

@@ -1,6 +1,7 @@
 #include "memory_kills.hpp"
 
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
 
@@ -34,23 +35,25 @@ const PodView* killed_for_memory(const Observation& seen) {
   return last;
 }
 
-std::string memory_kill_message(const PodView& pod, const MemoryKill& kill) {
-  const std::string leases =
-      kill.leases
-          ? fmt::format("OpenBao has {} leases, and its leader keeps each in memory.", *kill.leases)
-          : "The number of leases is unknown, because the operator could not read sys/metrics.";
-  const bool may_be_leases = kill.leases.value_or(kManyLeases) >= kManyLeases;
-  return fmt::format(
-      "{} was killed for memory at {}, {}. {} Raise spec.resources.{}.memory{}. This is reported "
-      "for "
-      "24 hours, or until the pod is replaced.",
-      pod.name,
-      format_rfc3339(pod.ended_at),
-      pod.memory_limit.empty() ? "when node " + pod.node + " ran out of it"
-                               : "with a limit of " + pod.memory_limit,
-      leases,
-      pod.memory_limit.empty() ? "requests" : "limits",
-      may_be_leases ? ", or stop the client that creates leases or tokens without end" : "");
+api::Problem memory_kill_problem(const PodView& pod, const MemoryKill& kill) {
+  Ways ways{way::edit(
+      pod.memory_limit.empty() ? "spec.resources.requests.memory" : "spec.resources.limits.memory",
+      "To give the servers more memory")};
+  if (kill.leases.value_or(kManyLeases) >= kManyLeases) {
+    ways.push_back({.action = api::Remedy::ListLeases,
+                    .when = "To find a client that creates leases or tokens without end"});
+  }
+  return degrading(
+      kRanOutOfMemory,
+      fmt::format(
+          "{} was killed for memory at {}, {}.{}",
+          pod.name,
+          format_rfc3339(pod.ended_at),
+          pod.memory_limit.empty() ? "when node " + pod.node + " ran out of it"
+                                   : "with a limit of " + pod.memory_limit,
+          kill.leases ? fmt::format(" OpenBao keeps {} leases in memory.", *kill.leases) : ""),
+      std::move(ways),
+      {pod.name});
 }
 
 async::Task<Result<std::int64_t>> read_lease_count(Pass& pass, PodView leader) {
@@ -102,14 +105,14 @@ void note_memory_kill(Pass& pass) {
     pass.problems.unchanged(kRanOutOfMemory);
     return;
   }
-  std::string message = memory_kill_message(*pod, kill);
+  api::Problem problem = memory_kill_problem(*pod, kill);
   // Otherwise it becomes the reason of Degraded, which has an Event of its own.
   const bool is_hidden =
       !pass.problems.current().empty() || pass.problems.is_reported(kRanOutOfMemory);
   if (!std::exchange(kill.told, true) && is_hidden && seen.now - kill.at < kMemoryKillIsNews) {
-    pass.event(true, kRanOutOfMemory, "Reconcile", message);
+    pass.event(true, kRanOutOfMemory, "Reconcile", problem.message);
   }
-  pass.problem(kRanOutOfMemory, std::move(message));
+  pass.problem(std::move(problem));
 }
 
 }  // namespace baokeeper::workload

@@ -1,17 +1,16 @@
 // Why a single pod does not run, as a reason and as a sentence with the way out. decide_trouble.hpp
 // declares it. Pure.
 #include "../spread/decide_spread.hpp"
+#include "../ways.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/labels.hpp"
-#include "baokeeper/api/volumes/by_hand.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/manual.hpp"
-#include "baokeeper/base/sentences.hpp"
+#include "baokeeper/base/text.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -26,27 +25,27 @@ constexpr Reason kTerminating = "Terminating";
 constexpr Reason kOutOfMemory = "OOMKilled";
 
 /// A pod that was deleted and is still there after the time that it had to end.
-std::string terminating_message(const PodView& pod) {
-  const std::string start =
-      fmt::format("Pod {} was deleted, should have been gone by {} and is still there: ",
-                  pod.name,
-                  format_rfc3339(pod.ends_by));
+api::Problem terminating_problem(const PodView& pod) {
   if (!pod.finalizers.empty()) {
-    return start + fmt::format(
-                       "finalizer {0} holds it. The program that set it takes it off when its work "
-                       "is done. If that program is gone for good, do it yourself: kubectl -n {2} "
-                       "patch pod {1} --type=merge -p '{{\"metadata\":{{\"finalizers\":null}}}}'",
-                       listed(pod.finalizers),
-                       pod.name,
-                       pod.ns);
+    return degrading(
+        kTerminating,
+        fmt::format("Kubernetes cannot finish deleting {}, because finalizer {} holds it.",
+                    pod.name,
+                    some_of(pod.finalizers)),
+        {way::repair("pod/" + pod.name,
+                     "Start the program that set the finalizer, or remove the finalizer if that "
+                     "program is gone for good")},
+        {pod.name});
   }
-  return start + fmt::format(
-                     "node {0} does not report that it ended. Look at the node: kubectl "
-                     "describe node {0}. Only if that machine is off for good: kubectl -n {2} "
-                     "delete pod {1} --force",
-                     pod.node.empty() ? "NAME" : pod.node,
-                     pod.name,
-                     pod.ns);
+  return degrading(
+      kTerminating,
+      fmt::format("Kubernetes cannot finish deleting {}, because node {} does not report that it "
+                  "has ended.",
+                  pod.name,
+                  pod.node),
+      {way::bring_back(pod.node.empty() ? "pod/" + pod.name : "node/" + pod.node),
+       {api::Remedy::Delete, "pod/" + pod.name, "force", "Only if the node is off for good"}},
+      {pod.name});
 }
 
 /// A server asks whoever has its seal key when it starts, and ends where that is away or refuses.
@@ -54,37 +53,79 @@ constexpr Reason kSealUnavailable = "SealUnavailable";
 
 constexpr std::string_view kSealError = "Error configuring seal";
 
-/// The server's own reason, in one line.
-std::string seal_error(const PodView& pod) {
-  std::string words = pod.last_words.substr(pod.last_words.rfind(kSealError));
-  std::replace(words.begin(), words.end(), '\n', ' ');
-  return words.substr(0, 500);
-}
-
-std::string seal_message(const PodView& pod) {
-  return fmt::format(
-      "Pod {} cannot start, because the seal of spec.unseal does not open the data: {} Servers "
-      "that "
-      "run go on, also through an election, if they are a majority. Restart none of them before "
-      "that is mended; then this "
-      "one starts by itself.",
-      pod.name,
-      as_sentence(seal_error(pod)));
+api::Problem seal_problem(const PodView& pod) {
+  return degrading(
+      kSealUnavailable,
+      fmt::format("{} cannot start without the seal of spec.unseal, so restart no other server. {}",
+                  pod.name,
+                  excerpt(pod.last_words.substr(pod.last_words.rfind(kSealError)), 160)),
+      {way::repair(
+           {}, "Bring back the service that holds the seal's key, and the server starts by itself"),
+       way::edit("spec.unseal", "If its address, key or credentials are wrong")},
+      {pod.name});
 }
 
 /// The server's log says nothing of this: the kernel ends a process without a word.
-std::string out_of_memory_message(const PodView& pod) {
-  const std::string start = fmt::format("Pod {} does not run: {}. ", pod.name, kOutOfMemory);
+api::Problem out_of_memory_problem(const PodView& pod) {
   if (pod.memory_limit.empty()) {
-    return start + fmt::format(
-                       "Node {} ran out of memory. Raise spec.resources.requests.memory, so "
-                       "that the pod gets a node with room for it.",
-                       pod.node);
+    return degrading(
+        kOutOfMemory,
+        fmt::format(
+            "Node {} ran out of memory and killed {}. Raise spec.resources.requests.memory.",
+            pod.node,
+            pod.name),
+        {way::edit("spec.resources.requests.memory")},
+        {pod.name});
   }
-  return start + fmt::format(
-                     "The server needs more memory than its limit of {}: raise "
-                     "spec.resources.limits.memory.",
-                     pod.memory_limit);
+  return degrading(
+      kOutOfMemory,
+      fmt::format("The memory limit of {} is too low for {}. Raise spec.resources.limits.memory.",
+                  pod.memory_limit,
+                  pod.name),
+      {way::edit("spec.resources.limits.memory")},
+      {pod.name});
+}
+
+/// It names no pod, because all that have this image share it.
+api::Problem image_problem(const PodView& pod) {
+  const std::string& image = pod.waiting_image.empty() ? pod.image : pod.waiting_image;
+  Ways ways;
+  if (image == pod.image) {
+    ways = {way::edit("spec.version", "If there is no such version"),
+            way::edit("spec.image", "If the image has another name")};
+  } else {
+    ways = {way::edit("spec.initContainer.image", "If it is the operator's image"),
+            way::edit("spec.plugins", "If it is a plugin's image")};
+  }
+  ways.push_back(way::edit("spec.imagePullSecrets", "If the registry asks for a login"));
+  ways.push_back(way::repair("pod/" + pod.name, "If the node cannot reach the registry"));
+  return degrading(
+      "ImagePullBackOff",
+      trimmed(fmt::format(
+          "Kubernetes cannot pull image {}. {}", image, excerpt(pod.waiting_message, 110))),
+      std::move(ways),
+      {pod.name});
+}
+
+bool is_refused_for(const PodView& pod, std::string_view words) {
+  return pod.waiting_message.find(words) != std::string::npos;
+}
+
+api::Problem no_node_problem(const PodView& pod) {
+  // What follows only says that evicting other pods would not help.
+  const std::string words = pod.waiting_message.substr(0, pod.waiting_message.find(" preemption:"));
+  Ways ways{way::repair("pod/" + pod.name, "Uncordon or add a node that fits")};
+  if (is_refused_for(pod, "Insufficient")) {
+    ways.push_back(way::edit("spec.resources", "If it requests more than a node has"));
+  } else if (!is_refused_for(pod, "olume")) {
+    ways.push_back(way::edit("spec.scheduling", "If it rules out too many nodes"));
+  }
+  return degrading(
+      "Unschedulable",
+      fmt::format(
+          "No node can run {}{}", pod.name, words.empty() ? "." : ": " + excerpt(words, 190)),
+      std::move(ways),
+      {pod.name});
 }
 
 /// Earlier crashes do not explain why such a server is not Ready. Those for lack of memory or of
@@ -129,90 +170,98 @@ Reason pod_trouble(const PodView& pod, WallTime now) {
   return pod.waiting_reason;
 }
 
-std::string pod_trouble_start(const PodView& pod, const Reason& reason) {
-  if (pod.failed) {
-    return fmt::format("The node ended pod {}: {}.", pod.name, reason);
-  }
-  if (reason != "ImagePullBackOff") {
-    return fmt::format("Pod {} does not run: {}.", pod.name, reason);
-  }
-  const std::string& image = pod.waiting_image.empty() ? pod.image : pod.waiting_image;
-  return fmt::format(
-      "Pod {} does not run: image {} cannot be pulled. Check {}, and spec.imagePullSecrets where "
-      "the registry asks for a login.",
-      pod.name,
-      image,
-      image == pod.image ? "spec.image and spec.version"
-                         : "spec.initContainer.image (the operator's own image where it is "
-                           "not set), or spec.plugins where it is a plugin's");
-}
-
-std::string volume_awaited(const PodView& pod, const ClaimView* claim, std::string_view field) {
+std::optional<api::Problem> volume_awaited(const PodView& pod,
+                                           const ServerSet& set,
+                                           std::string_view field) {
   // The scheduler says neither which claim nor which class: "pod has unbound immediate
   // PersistentVolumeClaims. not found".
-  const bool waits = pod.waiting_reason == "Unschedulable" && claim != nullptr && !claim->bound &&
-                     claim->capacity.empty() &&
-                     (pod.waiting_message.find("PersistentVolumeClaim") != std::string::npos ||
-                      pod.waiting_message.find("storageclass") != std::string::npos);
-  if (!waits) {
-    return {};
+  const auto found = set.claims.find(pod.ordinal);
+  if (pod.waiting_reason != "Unschedulable" || found == set.claims.end() || found->second.bound ||
+      !found->second.capacity.empty() ||
+      !(is_refused_for(pod, "PersistentVolumeClaim") || is_refused_for(pod, "storageclass"))) {
+    return std::nullopt;
   }
-  const std::string look = fmt::format("kubectl describe pvc {} says why.", claim->name);
-  return claim->storage_class.empty()
-             ? fmt::format(
-                   "Pod {} waits for a volume: {} No class is named in "
-                   "{}.storageClassName, so the default one has to exist and to "
-                   "make volumes (kubectl get storageclass).",
-                   pod.name,
-                   look,
-                   field)
-             : fmt::format(
-                   "Pod {} waits for a volume of storage class {}: {} Look whether that "
-                   "class exists (kubectl get storageclass). As long as there is no "
-                   "volume, {}.storageClassName can be corrected.",
-                   pod.name,
-                   claim->storage_class,
-                   look,
-                   field);
+  const ClaimView& claim = found->second;
+  api::Problem problem =
+      degrading("Unschedulable",
+                fmt::format("Kubernetes has not provided a volume for {} yet.", pod.name),
+                {way::repair("pvc/" + claim.name, "Its Events say why")},
+                {pod.name});
+  const bool class_works = std::ranges::any_of(set.claims, [&claim](const auto& other) {
+    return other.second.bound && other.second.storage_class == claim.storage_class;
+  });
+  if (!class_works && !claim.is_filled) {
+    const bool named = !claim.storage_class.empty();
+    problem.message += named ? fmt::format(" If that lasts, check that storage class {} exists.",
+                                           claim.storage_class)
+                             : " If that lasts, check that there is a default storage class.";
+    problem.ways.push_back(
+        way::edit(fmt::format("{}.storageClassName", field),
+                  named ? "If there is no such class" : "If there is no default class"));
+  }
+  return problem;
 }
 
-std::string lost_node_message(const PodView& pod, WallTime since) {
-  return fmt::format(
-      "Node {0}, which runs {1}, has not responded since {2}. If it comes back, so does the "
-      "server. "
-      "Kubernetes does not move the pod by itself. Only if that machine is off for good: kubectl "
-      "delete node {0}. More: {3}",
-      pod.node,
-      pod.name,
-      format_rfc3339(since),
-      manual_page("docs/runbooks/node-gone.md"));
+api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
+  std::vector<std::string> nodes, pods;
+  Ways ways, last_resorts;
+  for (const LostServer& server : lost) {
+    pods.push_back(server.pod);
+    if (std::ranges::count(nodes, server.node) > 0) {
+      continue;
+    }
+    nodes.push_back(server.node);
+    ways.push_back(way::bring_back("node/" + server.node));
+    const auto shows_life = [&server](const LostServer& one) {
+      return one.node == server.node && one.answers;
+    };
+    if (std::ranges::none_of(lost, shows_life)) {
+      last_resorts.push_back(way::remove(
+          "node/" + server.node,
+          "Only if the machine is off and stays off, so that Kubernetes moves its pods"));
+    }
+  }
+  const bool one = nodes.size() == 1;
+  return degrading(
+      kNodeNotResponding,
+      fmt::format("{} {}, which {} {}, {} not responded since {}.",
+                  one ? "Node" : "Nodes",
+                  some_of(nodes),
+                  one ? "runs" : "run",
+                  some_of(pods),
+                  one ? "has" : "have",
+                  format_rfc3339(std::ranges::max(lost, {}, &LostServer::since).since)),
+      joined(std::move(ways), last_resorts),
+      pods);
 }
 
-std::string unschedulable_message(const PodView& pod,
-                                  const ClaimView& claim,
-                                  const api::Cluster& cluster,
-                                  const ServerSet& set) {
+api::Problem unschedulable_problem(const PodView& pod,
+                                   const ClaimView& claim,
+                                   const api::Cluster& cluster,
+                                   const ServerSet& set) {
   if (is_kept_apart(set, pod)) {
-    return fmt::format(
-        "Pod {} waits for a node, because it would give one of the others the majority. Uncordon "
-        "or add a node. To let it share one instead: kubectl -n {} label pods -l {}={} {}-",
-        pod.name,
-        pod.ns,
-        api::kClusterLabel,
-        cluster.key.name,
-        api::kSpreadLabel);
+    return degrading(
+        "Unschedulable",
+        fmt::format("No node can run {} without holding a majority of the servers. Uncordon or add "
+                    "a node, or allow that: kubectl -n {} label pods -l {}={} {}-",
+                    pod.name,
+                    pod.ns,
+                    api::kClusterLabel,
+                    cluster.key.name,
+                    api::kSpreadLabel),
+        {way::repair()},
+        {pod.name});
   }
-  std::string message = pod_trouble_message(pod, "Unschedulable");
-  if (pod.waiting_message.find("affinity") == std::string::npos) {
-    return message;
+  api::Problem problem = no_node_problem(pod);
+  if (!is_refused_for(pod, "affinity")) {
+    return problem;
   }
   if (api::is_replacing(cluster)) {
     const auto running = api::blue_green_status(cluster)->replacement;
     if (running && running->old_volume_uid == claim.uid) {
-      return message;  // it is getting a new one
+      return problem;  // it is getting a new one
     }
   }
-  std::string command = api::replace_command(pod.ns, cluster.key.name, pod.name);
   // A replacement waits for every other server and every other operation, and most operations wait
   // for this server.
   const auto has_no_node = [&pod](const auto& other) {
@@ -221,6 +270,10 @@ std::string unschedulable_message(const PodView& pod,
   const int servers = set.stateful_set ? set.stateful_set->replicas : 0;
   const bool has_others =
       cluster.initialized() || api::awaits_move(cluster) || api::has_no_votes(cluster);
+  const std::string when =
+      fmt::format("If the node or zone of its volume is gone for good, to give it a new one{}",
+                  has_others ? " with the data of the others" : "");
+  api::WayOut new_volume = way::replace(pod.name, when);
   if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
       !has_others || (blocker && blocker->state != api::State::BackingUp) ||
       std::ranges::any_of(set.pods, has_no_node)) {
@@ -229,53 +282,67 @@ std::string unschedulable_message(const PodView& pod,
     if (audit && audit->per_server) {
       claims += fmt::format(" pvc/{}-{}", api::kAuditClaimTemplate, pod.name);
     }
-    command = api::deletion_command(pod.ns, claims, "pod/" + pod.name);
+    new_volume = way::remove(claims + " pod/" + pod.name, when);
   }
-  return fmt::format(
-      "{} Uncordon or add a node that can mount its volume. If the volume's node or zone is gone "
-      "for good, this gives the server a new one{}: {}",
-      as_sentence(message),
-      has_others ? " with the data of the others" : "",
-      command);
+  // A node that is cordoned, tainted or full may be that of the volume.
+  const bool node_may_exist = !is_refused_for(pod, "olume") ||
+                              is_refused_for(pod, "unschedulable") ||
+                              is_refused_for(pod, "taint") || is_refused_for(pod, "Insufficient");
+  problem.ways.insert(node_may_exist ? problem.ways.end() : problem.ways.begin(),
+                      std::move(new_volume));
+  return problem;
 }
 
-std::string rollback_advice(const Observation& seen) {
+Ways rollback_ways(const Observation& seen) {
   if (!active_pod(seen)) {
     return {};
   }
-  const api::Cluster& cluster = seen.cluster;
-  const std::string target = fmt::format("{} -n {}", cluster.key.name, cluster.key.namespace_);
-  return " Until a new server has led, this rolls back the " +
-         (api::is_replacing(cluster) ? "replacement: kubectl baokeeper replace --cancel " + target
-                                     : "upgrade: kubectl baokeeper upgrade rollback " + target);
+  if (!api::is_replacing(seen.cluster)) {
+    return {{.action = api::Remedy::Rollback,
+             .when = "To give the upgrade up, while no new server has led"}};
+  }
+  const auto running = api::blue_green_status(seen.cluster)->replacement;
+  if (running && running->requested) {
+    return {way::set(
+        "spec.storage.replace", nullptr, "To cancel the replacement, while no new server has led")};
+  }
+  return {way::edit("spec.storage", "To take the edit back, while no new server has led")};
 }
 
-std::string pod_trouble_message(const PodView& pod, const Reason& reason) {
+api::Problem pod_problem(const PodView& pod, const Reason& reason) {
   if (pod.lost_since) {
-    return lost_node_message(pod, *pod.lost_since);
+    return lost_nodes_problem({{pod.name, pod.node, *pod.lost_since}});
   }
   if (reason == kTerminating) {
-    return terminating_message(pod);
+    return terminating_problem(pod);
   }
   if (reason == kOutOfMemory) {
-    return out_of_memory_message(pod);
+    return out_of_memory_problem(pod);
   }
   if (reason == kSealUnavailable) {
-    return seal_message(pod);
+    return seal_problem(pod);
   }
-  std::string start = pod_trouble_start(pod, reason);
   if (reason == "ImagePullBackOff") {
-    return start + " " + pod.waiting_message.substr(0, 600);
+    return image_problem(pod);
   }
-  if (!pod.last_words.empty()) {
-    return start + fmt::format(" The server's last words: {}", pod.last_words.substr(0, 700));
+  if (reason == "Unschedulable") {
+    return no_node_problem(pod);
   }
-  // The kubelet's own words name how long it backs off, which grows with every try.
-  const std::string words = reason == "CrashLoopBackOff" ? "" : pod.waiting_message.substr(0, 700);
-  return start + (words.empty() ? fmt::format(" Look at it: kubectl describe pod {0}; kubectl logs "
-                                              "{0} --all-containers.",
-                                              pod.name)
-                                : " " + words);
+  // The kubelet's own words about a crash name how long it backs off, which grows with every try.
+  const bool crashes = reason == "CrashLoopBackOff";
+  const std::string words =
+      excerpt(crashes || !pod.last_words.empty() ? pod.last_words : pod.waiting_message, 190);
+  const std::string start =
+      crashes
+          ? "OpenBao keeps crashing in " + pod.name
+          : fmt::format(
+                "Kubernetes {} {} ({})", pod.failed ? "ended" : "cannot start", pod.name, reason);
+  Ways ways{way::repair("pod/" + pod.name)};
+  if (crashes) {
+    ways.insert(ways.begin(), way::read_log(pod.name));
+  }
+  return degrading(
+      reason, start + (words.empty() ? "." : ": " + words), std::move(ways), {pod.name});
 }
 
 }  // namespace baokeeper::workload

@@ -1,6 +1,8 @@
 // The state of the steps in this folder. Lifetime: members of Memory.
 #pragma once
 
+#include "quota.hpp"
+
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/bao/client.hpp"
 #include "baokeeper/workload/observation.hpp"
@@ -19,6 +21,7 @@ struct ServerMemory {
   std::optional<async::TimePoint> uninitialized_since;
   std::optional<WallTime> silent_since;
   std::optional<async::TimePoint> ready_since;  // as far as a restart under way has seen
+  bool joins = false;                           // it was empty, and has not been unsealed since
 };
 
 /// Of a leader whose pod does not report whether it serves.
@@ -62,6 +65,7 @@ struct HealthMemory {
   LeaderMemory leader;
   LeaderWatch leader_watch;
   MemoryKill memory_kill;
+  std::optional<TightQuota> quota;  // while a pod is missing
 };
 
 }  // namespace baokeeper::workload

@@ -4,11 +4,11 @@
 // not watched. One is read only while its server is neither Ready nor answers.
 #include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "active_server.hpp"
 #include "decide_trouble.hpp"
 
 #include "baokeeper/base/lost_pod.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/members.hpp"
 
 #include <fmt/format.h>
@@ -29,9 +29,10 @@ constexpr std::chrono::seconds kBetweenNodeReads{20};
 /// For a pod to get its volume and its image.
 constexpr std::chrono::minutes kTimeToCreate{2};
 
+/// A pod that is being deleted is not asked, so its last answer is old.
 bool has_answered(const ServerSet& set, const PodView& pod) {
   const auto server = set.servers.find(pod.ordinal);
-  return server != set.servers.end() && server->second.answered;
+  return !pod.deleting && server != set.servers.end() && server->second.answered;
 }
 
 std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, const PodView& pod) {
@@ -113,38 +114,51 @@ void report_unstarted(Pass& pass, const Observation& seen) {
   std::vector<std::string> names;
   for (const PodView& pod : silent_pods(seen)) {
     if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.restarts == 0) {
-      names.push_back(fmt::format("{} on node {}", pod.name, pod.node));
+      names.push_back(pod.name);
     }
   }
   if (pass.debounce("ContainerCreating", listed(names), kTimeToCreate)) {
-    pass.problem("ContainerCreating",
-                 fmt::format("Pod {} has not started for minutes. Its Events say whether it waits "
-                             "for a volume or an image: kubectl describe pod. If the node is not "
-                             "Ready: {}",
-                             listed(names),
-                             manual_page("docs/runbooks/node-gone.md")));
+    pass.problem(
+        degrading("ContainerCreating",
+                  fmt::format("Kubernetes has not started {} for minutes. The pod's Events say "
+                              "whether it waits for a volume, an image or its node.",
+                              some_of(names)),
+                  {way::repair("pod/" + names.front())},
+                  names));
   }
 }
 
-void report_lost(Pass& pass, const Observation& seen, const ServerSet& set) {
-  for (const auto& [ordinal, pod] : set.pods) {
-    const auto since = pod.lost_since ? pod.lost_since : silent_to_both(pass, seen, pod);
-    if (!since) {
-      continue;
+void report_lost(Pass& pass, const Observation& seen) {
+  std::vector<LostServer> lost;
+  std::string subject;
+  bool is_overdue = false;
+  for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
+    for (const auto& [ordinal, pod] : set->pods) {
+      const auto since = pod.lost_since ? pod.lost_since : silent_to_both(pass, seen, pod);
+      if (!since) {
+        continue;
+      }
+      const auto left = *since + kTimeToComeBack - seen.now;
+      if (left.count() > 0) {
+        pass.requeue_after(left);
+      }
+      is_overdue = is_overdue || left.count() <= 0;
+      pass.lost_pods.insert(pod.name);
+      lost.push_back({pod.name, pod.node, *since, has_answered(*set, pod)});
+      subject += fmt::format("{} on {} ", pod.name, pod.node);
     }
-    const auto left = *since + kTimeToComeBack - seen.now;
-    if (left.count() > 0) {
-      pass.requeue_after(left);
-    }
-    pass.lost_pods.insert(pod.name);
-    // Kubernetes notices later than we do, and its time would replace ours.
-    const api::Problem* before = pass.problems.reported(kNodeNotResponding, pod.name);
-    const bool stands = before != nullptr && before->message.starts_with("Node " + pod.node + ",");
-    pass.problems.found({kNodeNotResponding,
-                         stands ? before->message : lost_node_message(pod, *since),
-                         left.count() <= 0,
-                         pod.name});
   }
+  if (lost.empty()) {
+    return;
+  }
+  api::Problem problem = lost_nodes_problem(lost);
+  // Kubernetes notices later than we do, and its time would replace ours.
+  if (const api::Problem* before = pass.problems.reported(kNodeNotResponding, subject)) {
+    problem.message = before->message;
+  }
+  problem.needs_person = is_overdue;
+  problem.subject = std::move(subject);
+  pass.problem(std::move(problem));
 }
 
 /// Pods of another template may be of a release that answers no greeting.
@@ -154,16 +168,18 @@ void report_blocked_checks(Pass& pass, const Observation& seen) {
     const PodView* witness = witness_of_silence(seen, pod);
     if (witness != nullptr && witness->labelled_active && witness->revision == pod.revision &&
         pod.ready && has_answered(seen, pod)) {
-      names.push_back(fmt::format("{} on node {}", pod.name, pod.node));
+      names.push_back(pod.name);
     }
   }
   if (pass.debounce("PeerChecksBlocked", names.empty() ? "" : "blocked", kTroublePatience)) {
-    pass.problem(
-        "PeerChecksBlocked",
-        fmt::format("The leader's pod gets no answer on UDP port 8201 from {}, so a leader "
-                    "that hangs might not be replaced. Allow that port between the nodes "
-                    "(security groups, firewalls) and in your own network policies.",
-                    listed(names)));
+    pass.problem(degrading("PeerChecksBlocked",
+                           fmt::format("The leader gets no answer from {} on UDP port 8201, so a "
+                                       "leader that hangs might not be replaced.",
+                                       some_of(names)),
+                           {way::repair({},
+                                        "Allow that port between the nodes, in firewalls, security "
+                                        "groups and your own network policies")},
+                           names));
   }
 }
 
@@ -187,8 +203,7 @@ async::Task<Next> step_lost_nodes(Pass& pass) {
   co_await read_nodes_of_silent_pods(pass);
   const Observation& seen = pass.observe();
   pass.lost_pods.clear();
-  report_lost(pass, seen, seen);
-  report_lost(pass, seen, seen.green);
+  report_lost(pass, seen);
   report_unstarted(pass, seen);
   report_blocked_checks(pass, seen);
   auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);

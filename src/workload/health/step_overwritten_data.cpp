@@ -3,9 +3,9 @@
 // server that had applied more. Its pod then stops that server.
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/read_replicas.hpp"
-#include "baokeeper/api/volumes/by_hand.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 
 #include <fmt/format.h>
@@ -21,17 +21,14 @@ bool has_other_data(const std::pair<const int, PodView>& entry) {
 
 /// `is_only_voter`: of those with other data. A replacement needs all the other voters.
 void report_other_data(Pass& pass, const PodView& pod, bool is_only_voter) {
-  const ClusterKey& key = pass.cluster.key;
+  const std::string when = "To give those writes up, and the server a new volume";
   pass.problem(
-      "ServerDataDiffers",
-      fmt::format("{} is stopped, because it has later writes than the other servers, which "
-                  "went on from older volumes. Those writes cannot be merged. To give them up, and "
-                  "the server a new volume: {}",
-                  pod.name,
-                  is_only_voter ? api::replace_command(key.namespace_, key.name, pod.name)
-                                : api::deletion_command(
-                                      key.namespace_, "pvc/data-" + pod.name, "pod/" + pod.name)),
-      true);
+      stalling("ServerDataDiffers",
+               fmt::format("{} is stopped, because it has later writes than the other servers, "
+                           "which went on from older volumes. They cannot be merged.",
+                           pod.name),
+               {is_only_voter ? way::replace(pod.name, when) : way::wipe(pod.name, when)},
+               {pod.name}));
 }
 
 }  // namespace

@@ -108,9 +108,16 @@ bool opened_by_move(const api::Cluster& cluster) {
 /// Only what lasts is told; what is over starts anew the next time.
 std::vector<api::Problem> lasting_trouble(Pass& pass) {
   const Observation& seen = pass.observe();
+  std::set<std::string> joining;
+  for (const auto& [ordinal, server] : pass.memory.health.servers) {
+    if (server.joins) {
+      joining.insert(seen.pod_name(ordinal));
+    }
+  }
   // That every volume is empty says more than that nobody leads.
-  std::vector<api::Problem> found =
-      is_everything_lost(seen) ? std::vector<api::Problem>() : find_trouble(seen);
+  std::vector<api::Problem> found = is_everything_lost(seen)
+                                        ? std::vector<api::Problem>()
+                                        : find_trouble(seen, joining, pass.memory.health.quota);
   if (opened_by_move(pass.cluster)) {
     std::erase_if(found, [](const api::Problem& one) { return one.reason == "ServerSealed"; });
   }
@@ -145,11 +152,27 @@ async::Task<void> read_pods_again(Pass& pass) {
   }
 }
 
+/// Without the right to list them, the problem names no quota.
+async::Task<void> read_quotas(Pass& pass) {
+  constexpr kube::Resource kQuotas{"", "v1", "resourcequotas", "ResourceQuota"};
+  const auto quotas =
+      co_await pass.services.api.list(kQuotas, pass.cluster.key.namespace_, kube::ListOptions());
+  if (quotas) {
+    pass.memory.health.quota = tightest_quota(quotas->items);
+  }
+}
+
 async::Task<void> note_trouble(Pass& pass) {
   std::vector<api::Problem> lasting = lasting_trouble(pass);
   bool is_new = false;
   for (const api::Problem& trouble : lasting) {
     is_new = pass.memory.timers.first_attempt(trouble.reason) || is_new;
+  }
+  if (std::ranges::count(lasting, Reason("PodMissing"), &api::Problem::reason) == 0) {
+    pass.memory.health.quota.reset();
+  } else if (is_new || pass.full) {
+    co_await read_quotas(pass);
+    lasting = lasting_trouble(pass);
   }
   if (is_new) {
     co_await read_pods_again(pass);
@@ -166,7 +189,7 @@ async::Task<void> note_trouble(Pass& pass) {
     pass.facts.leaderless = true;
   }
   for (const api::Problem& trouble : lasting) {
-    pass.problem(trouble.reason, trouble.message, trouble.needs_person);
+    pass.problem(trouble);
     const bool leaderless = trouble.reason == kOldNames || trouble.reason == "QuorumLost" ||
                             trouble.reason == kNoLeaderElected;
     pass.facts.leaderless = pass.facts.leaderless || leaderless;
@@ -256,6 +279,9 @@ async::Task<void> ask_again(Pass& pass, PodView pod, ServerMemories& kept, bool 
     server.uninitialized_since.reset();
   } else if (!server.uninitialized_since) {
     server.uninitialized_since = clock.now();
+  }
+  if (answer.answered) {
+    server.joins = !answer.initialized || (server.joins && answer.sealed);
   }
   server.silent_since =
       answer.answered ? std::nullopt : std::optional(server.silent_since.value_or(asked_at));

@@ -2,6 +2,7 @@
 // such a leader (pod/serving/watchdog.hpp). A leader of an earlier release does neither, so the
 // operator watches its Raft index, and tries a write only where others' writes have stopped.
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "active_server.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
@@ -39,8 +40,10 @@ void tell_of_kill(Pass& pass, const PodView& pod, WallTime now) {
                          format_rfc3339(*killed)));
 }
 
-void report_leader(Pass& pass, const std::string& message) {
-  pass.problem("LeaderCannotServe", message);
+constexpr const char* kToLetOthersLead = "If the other servers are Ready, to let one of them lead";
+
+void report_leader(Pass& pass, const std::string& name, const std::string& message, Ways ways) {
+  pass.problem(degrading("LeaderCannotServe", message, std::move(ways), {name}));
   pass.facts.unserved = message;
 }
 
@@ -50,17 +53,16 @@ void report_pod(Pass& pass, const PodView& pod, bool leads) {
       (pod.room == VolumeRoom::Full && pod.not_serving.ends_with(" is full"))) {
     return;  // other steps know more about these
   }
-  const std::string start =
-      fmt::format("{} on node {} does not serve: {}.", pod.name, pod.node, pod.not_serving);
+  const std::string message = fmt::format("{} cannot serve requests: {}",
+                                          leads ? "The leader " + pod.name : pod.name,
+                                          excerpt(pod.not_serving, 200));
+  const api::WayOut repair =
+      way::repair("pod/" + pod.name, "The server is Ready again once the cause is gone");
   if (leads) {
-    report_leader(pass,
-                  fmt::format("{} Repair that. If the other servers are Ready, this lets one of "
-                              "them lead: kubectl -n {} delete pod {}",
-                              start,
-                              pod.ns,
-                              pod.name));
+    report_leader(
+        pass, pod.name, message, {repair, way::delete_pods({pod.name}, kToLetOthersLead)});
   } else {
-    pass.problem("ServerNotServing", start + " It is Ready again once that is repaired.");
+    pass.problem(degrading("ServerNotServing", message, {repair}, {pod.name}));
   }
 }
 
@@ -153,12 +155,9 @@ async::Task<void> watch_earlier_leader(Pass& pass, PodView leader) {
     pass.problems.unknown("LeaderCannotServe");
   } else if (watch.failures >= (was_reported ? 1 : 2)) {
     report_leader(pass,
-                  fmt::format("{0} leads and does not serve: {1}. A pod of an earlier release does "
-                              "not kill such a leader. If the other servers are Ready, this lets "
-                              "one of them lead: kubectl -n {2} delete pod {0} --grace-period=1",
-                              leader.name,
-                              watch.cause,
-                              leader.ns));
+                  leader.name,
+                  fmt::format("The leader {} cannot serve requests: {}.", leader.name, watch.cause),
+                  {way::kill(leader.name, kToLetOthersLead)});
   }
 }
 

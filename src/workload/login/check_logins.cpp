@@ -1,5 +1,6 @@
 #include "check_logins.hpp"
 
+#include "../ways.hpp"
 #include "audience.hpp"
 #include "decide_trust.hpp"
 #include "recovery_login.hpp"
@@ -74,12 +75,11 @@ async::Task<Result<ReadMounts>> read_own_mounts(Pass& pass,
 
 std::string why_keys_are_unknown(const Pass& pass) {
   return fmt::format(
-      "The operator cannot read the configuration of auth/{}, so it does not know whose tokens are "
-      "trusted there. Its policy is that of an earlier release, or its login is refused. Run "
-      "kubectl baokeeper "
-      "create-login {} with an administrator's token in BAO_TOKEN.",
+      "The operator may not read whose tokens auth/{} trusts. To let it, run this with an "
+      "administrator's token in BAO_TOKEN: kubectl baokeeper create-login {} -n {}",
       fmt::join(pass.workload.unchecked_logins, ", auth/"),
-      pass.cluster.key.name);
+      pass.cluster.key.name,
+      pass.cluster.key.namespace_);
 }
 
 void record_unread(Pass& pass, std::vector<std::string> unread) {
@@ -96,7 +96,7 @@ void record_strangers(Pass& pass, const std::vector<Stranger>& found) {
   const async::TimePoint now = pass.services.clock.now();
   const bool is_reported = !memory.strangers && pass.problems.is_reported("LoginTrustsStranger");
   std::map<std::string, async::TimePoint> counts_from;
-  std::vector<std::string> messages;
+  std::vector<api::Problem> problems;
   for (const Stranger& stranger : found) {
     async::TimePoint from = now;
     if (const auto known = memory.counts_from.find(stranger.mount);
@@ -107,17 +107,19 @@ void record_strangers(Pass& pass, const std::vector<Stranger>& found) {
     }
     counts_from[stranger.mount] = from;
     if (from <= now) {
-      messages.push_back(stranger.message);
+      problems.push_back(degrading("LoginTrustsStranger",
+                                   "Somebody else can log in to OpenBao: " + stranger.message,
+                                   {stranger.way_out}));
     } else {
       memory.check_at = std::min(memory.check_at.value_or(from), from);
     }
   }
-  if (!messages.empty()) {
+  if (!problems.empty()) {
     const async::TimePoint again = now + kBetweenChecksOfStrangers;
     memory.check_at = std::min(memory.check_at.value_or(again), again);
   }
   memory.counts_from = std::move(counts_from);
-  memory.strangers = fmt::to_string(fmt::join(messages, " "));
+  memory.strangers = std::move(problems);
 }
 
 /// Has step_login_keys send the keys again where the recovery login is not as it should be.
@@ -176,13 +178,11 @@ async::Task<Result<Done>> compare_logins(Pass& pass,
 }
 
 api::Problem risk_of_shared_audience(const Pass& pass) {
-  return {"OperatorAudienceShared",
-          fmt::format("The operator's role takes audience {}, so a server of another cluster can "
-                      "use the operator's token here, and the operator's policy may not change "
-                      "that. Run kubectl baokeeper create-login {} with an administrator's token "
-                      "in BAO_TOKEN.",
-                      pass.workload.login_audience,
-                      pass.cluster.key.name)};
+  return degrading("OperatorAudienceShared",
+                   fmt::format("The operator's role accepts the shared audience {}, so a server of "
+                               "another cluster could log in here with the operator's token.",
+                               pass.workload.login_audience),
+                   {way::create_login()});
 }
 
 void add_risk_of_recovery_login(Pass& pass) {
@@ -192,28 +192,25 @@ void add_risk_of_recovery_login(Pass& pass) {
   }
   const api::Cluster& cluster = pass.cluster;
   const std::string secret = recovery_secret_name(cluster);
-  const std::string switch_off = fmt::format(
-      "To switch the recovery login off, set annotation {}: \"false\"; a start from the bucket "
-      "then needs an administrator's token.",
-      api::kRecoveryLoginAnnotation);
+  const api::WayOut switch_off = way::annotate(api::kRecoveryLoginAnnotation,
+                                               "false",
+                                               "To switch the recovery login off; a start from the "
+                                               "bucket then needs an administrator's token");
   if (!login->salt.empty()) {
-    pass.facts.login_risks.push_back(
-        {"RecoveryLoginSaltPublic",
-         fmt::format("Secret {} alone lets somebody log in as the operator, because backup Jobs "
-                     "cannot read a random salt for the recovery login. Use the operator's own "
-                     "login and image for backups, and run kubectl baokeeper create-login {} with "
-                     "an administrator's token in BAO_TOKEN. {}",
-                     secret,
-                     cluster.key.name,
-                     switch_off)});
+    pass.facts.login_risks.push_back(degrading(
+        "RecoveryLoginSaltPublic",
+        fmt::format("Secret {} alone lets somebody log in as the operator, because backup Jobs "
+                    "cannot read a random salt for the recovery login.",
+                    secret),
+        {way::create_login("Once backups use the operator's own login and image"), switch_off}));
   } else if (cluster.profile() == api::Profile::Hardened &&
              cluster.annotation(api::kRecoveryLoginAnnotation) != "true") {
-    pass.facts.login_risks.push_back(
-        {"RecoveryLoginEnabled",
-         fmt::format("Whoever has Secret {} and a recent snapshot's manifest can log in as the "
-                     "operator, and download or replace all data. {} To keep it, set \"true\".",
-                     secret,
-                     switch_off)});
+    pass.facts.login_risks.push_back(degrading(
+        "RecoveryLoginEnabled",
+        fmt::format("Whoever has Secret {} and a recent snapshot's manifest can log in as the "
+                    "operator, and download or replace all data.",
+                    secret),
+        {switch_off, way::annotate(api::kRecoveryLoginAnnotation, "true", "To keep it")}));
   }
 }
 
@@ -257,9 +254,10 @@ void report_strangers(Pass& pass) {
   const LoginMemory& memory = pass.memory.login;
   if (!memory.strangers) {
     pass.problems.unchanged("LoginTrustsStranger");
-  } else if (!memory.strangers->empty()) {
-    pass.problem("LoginTrustsStranger",
-                 "Somebody else can log in to OpenBao. " + *memory.strangers);
+  } else {
+    for (const api::Problem& stranger : *memory.strangers) {
+      pass.problem(stranger);
+    }
   }
   if (memory.check_at) {
     const async::Duration left = *memory.check_at - pass.services.clock.now();

@@ -1,5 +1,7 @@
 #include "decide_trust.hpp"
 
+#include "../ways.hpp"
+
 #include "baokeeper/api/management/management.hpp"
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/standby.hpp"
@@ -11,7 +13,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::size_t kLongestIssuer = 160;
+constexpr std::size_t kLongestIssuer = 130;
 
 std::string pem_block_of(std::string_view text) {
   std::string block(text.substr(std::min(text.find("-----BEGIN"), text.size())));
@@ -47,14 +49,10 @@ std::string describe_stranger(const MountTrust& trust, std::size_t foreign_keys)
       trust.issuer.empty() || !is_plain ? "" : fmt::format(" (issuer {})", trust.issuer));
 }
 
-std::string way_to_remove(const api::Cluster& cluster, const std::string& mount, bool is_needed) {
-  if (is_needed) {
-    return fmt::format(
-        "Run kubectl baokeeper create-login {} with an administrator's token in BAO_TOKEN, which "
-        "replaces the keys.",
-        cluster.key.name);
-  }
-  return fmt::format("Run bao auth disable {}, because this cluster does not need it.", mount);
+api::WayOut way_to_remove(const std::string& mount, bool is_needed) {
+  return is_needed
+             ? way::create_login("To replace the keys")
+             : way::run_bao("auth disable " + mount, "This cluster does not need that auth method");
 }
 
 }  // namespace
@@ -126,11 +124,11 @@ std::vector<Stranger> find_strangers(const api::Cluster& cluster,
     const bool is_needed =
         is_own || (is_managed && !of_apps) ||
         (trust.mount == api::kDiscoveryMount && known.own_mount == api::kLoginMount);
-    strangers.push_back(
-        {trust.mount,
-         describe_stranger(trust, foreign) + " " + way_to_remove(cluster, trust.mount, is_needed),
-         is_managed,
-         has_own_key && trust.issuer == known.issuer});
+    strangers.push_back({trust.mount,
+                         describe_stranger(trust, foreign),
+                         way_to_remove(trust.mount, is_needed),
+                         is_managed,
+                         has_own_key && trust.issuer == known.issuer});
   }
   return strangers;
 }

@@ -3,6 +3,8 @@
 // is gone can log in until somebody removes them. Pure.
 #pragma once
 
+#include "../ways.hpp"
+
 #include "baokeeper/api/cluster.hpp"
 
 #include <string>
@@ -40,7 +42,8 @@ bool is_same_key(std::string_view one, std::string_view other);
 
 struct Stranger {
   std::string mount;
-  std::string message;          // whom it trusts, and the way out
+  std::string message;  // whom it trusts
+  api::WayOut way_out;
   bool is_managed = false;      // spec.management corrects the mount if it can log in
   bool also_trusts_us = false;  // so it may only be behind a change of the keys
 };

@@ -1,6 +1,7 @@
 // The state of the steps in this folder. Lifetime: members of Memory.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/servers/operator_login.hpp"
 
@@ -19,7 +20,7 @@ struct LoginMemory {
   std::string keys_basis;       // what spec said about the keys when they were compared last
 
   // Of check_logins.hpp.
-  std::optional<std::string> strangers;                 // sentences; nothing before the first check
+  std::optional<std::vector<api::Problem>> strangers;   // nothing before the first check
   std::string checked_with;                             // what spec said then
   std::optional<async::TimePoint> check_at;             // besides the resync
   std::map<std::string, async::TimePoint> counts_from;  // by mount that trusts a stranger

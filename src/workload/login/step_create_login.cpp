@@ -7,6 +7,7 @@
 #include "../secrets.hpp"
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "create_login.hpp"
 #include "recovery_login.hpp"
 
@@ -64,11 +65,12 @@ void report_login(Pass& pass, bool requested) {
     pass.event(true,
                "LoginNotCreated",
                "Reconcile",
-               fmt::format("The logins of the operator and its Jobs were not created: {}. Run "
-                           "kubectl baokeeper create-login {} with an administrator's token in "
-                           "BAO_TOKEN.",
-                           pass.workload.login.error,
-                           pass.cluster.key.name));
+               fmt::format(
+                   "The logins of the operator and its Jobs were not created: {} Try again with an "
+                   "administrator's token in BAO_TOKEN: kubectl baokeeper create-login {} -n {}",
+                   excerpt(pass.workload.login.error),
+                   pass.cluster.key.name,
+                   pass.cluster.key.namespace_));
   } else if (requested) {
     pass.event(false,
                "LoginCreated",

@@ -9,6 +9,7 @@
 // which is never the only way in (docs/operations/login.md).
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "audience.hpp"
 #include "recovery_login.hpp"
 
@@ -28,29 +29,12 @@ namespace {
 constexpr async::Duration kRetry = std::chrono::minutes{1};
 
 /// Said in every pass, tried again only now and then: each try is a login.
-void note_trouble(Pass& pass, Reason reason, std::string message) {
-  pass.problem(std::move(reason), std::move(message));
+void note_trouble(Pass& pass,
+                  Reason reason,
+                  std::string message,
+                  Ways ways = {way::create_login()}) {
+  pass.problem(degrading(std::move(reason), std::move(message), std::move(ways)));
   pass.memory.login.next_keys_try = pass.services.clock.now() + kRetry;
-}
-
-/// A command that works in any shell: neither issuer nor keys can hold a quote.
-std::string give_keys(const api::Cluster& cluster, const OidcIssuer& issuer) {
-  const kube::Object body{{"bound_issuer", issuer.issuer},
-                          {"jwt_validation_pubkeys", kube::json::value_from(issuer.jwks_pems)}};
-  return fmt::format("printf %s '{}' | bao write auth/{}/config -",
-                     kube::json::serialize(body),
-                     api::login_mount(cluster));
-}
-
-/// One line: conditions are read on a terminal.
-std::string give_policies(std::vector<api::Policy> policies) {
-  std::string commands;
-  for (auto& [name, text] : policies) {
-    std::replace(text.begin(), text.end(), '\n', ' ');
-    commands += fmt::format(
-        "{}echo '{}' | bao policy write {} -", commands.empty() ? "" : " && ", text, name);
-  }
-  return commands;
 }
 
 /// Some clusters let the operator write its own policies. False: this one does not.
@@ -113,30 +97,18 @@ async::Task<Result<LoginTrust>> prepare_keys(Pass& pass,
   co_return co_await login_trust(pass, std::move(issuer), *salt);
 }
 
-void note_no_login(Pass& pass, const OidcIssuer& issuer, const Error& error) {
+void note_no_login(Pass& pass, const Error& error) {
   if (is_transient(error.kind)) {
     pass.poll_after(std::chrono::seconds{2});
-    return;
-  }
-  if (pass.cluster.has_login_beside_root()) {
-    note_trouble(
-        pass,
-        "OperatorLoginRefused",
-        fmt::format("OpenBao takes neither the operator's login nor its root token: {}. "
-                    "Backups, upgrades and restores cannot log in either. Run kubectl "
-                    "baokeeper create-login {} with an administrator's token in BAO_TOKEN.",
-                    error.message,
-                    pass.cluster.key.name));
     return;
   }
   note_trouble(
       pass,
       "OperatorLoginRefused",
-      fmt::format("OpenBao refuses the operator's login: {}. Backups, upgrades and restores "
-                  "cannot log in either. Most often the API server's signing keys have "
-                  "changed: give OpenBao today's, with a token of your own: {}",
-                  error.message,
-                  give_keys(pass.cluster, issuer)));
+      fmt::format(
+          "OpenBao refuses the operator's login{}, so backups, upgrades and restores fail: {}",
+          pass.cluster.has_login_beside_root() ? " and its root token" : "",
+          excerpt(error.message)));
 }
 
 void note_refusal(Pass& pass, const Error& error) {
@@ -144,13 +116,11 @@ void note_refusal(Pass& pass, const Error& error) {
     pass.poll_after(std::chrono::seconds{2});
     return;
   }
-  note_trouble(
-      pass,
-      "LoginKeysNotFollowed",
-      fmt::format("OpenBao did not take the API server's signing keys: {}. Once those that "
-                  "it has are out of use, the operator, backups, upgrades and restores "
-                  "cannot log in.",
-                  error.message));
+  note_trouble(pass,
+               "LoginKeysNotFollowed",
+               "Backups and upgrades will fail to log in, because OpenBao did not take the API "
+               "server's new signing keys: " +
+                   excerpt(error.message));
 }
 
 /// What the checks before an upgrade to 2.7 read with the operator's token: path and capability.
@@ -182,27 +152,14 @@ async::Task<void> note_lacking_rights(Pass& pass, bao::Endpoint active, bao::Tok
       lacking.push_back(fmt::format("{} on {}", right.second, right.first));
     }
   }
-  auto policies = api::policies_to_replace();
-  if (granted && lacking.empty()) {  // an earlier release's: those of the Jobs are as today
-    std::erase_if(policies, [](const auto& policy) { return policy.name != "openbao-operator"; });
-  }
-  const std::string more =
-      lacking.empty()
-          ? std::string()
-          : fmt::format(
-                " It also lacks {}, so upgrades from before 2.7 to 2.7 or later stop at "
-                "their checks.",
-                fmt::join(lacking, ", "));
-  note_trouble(pass,
-               "LoginKeysNotFollowed",
-               fmt::format("The operator's policy in OpenBao lacks update on auth/{}/config: an "
-                           "earlier release or another operator wrote it. When the API server's "
-                           "signing keys change (on EKS every 7 days), the operator, backups, "
-                           "upgrades and restores can no longer log in.{} Run this with a token of "
-                           "your own: {}",
-                           api::kLoginMount,
-                           more,
-                           give_policies(std::move(policies))));
+  note_trouble(
+      pass,
+      "LoginKeysNotFollowed",
+      fmt::format(
+          "The operator's policy lacks update on auth/{}/config, so backups will fail once the API "
+          "server's signing keys change.{}",
+          api::kLoginMount,
+          lacking.empty() ? "" : fmt::format(" Upgrades to 2.7 also need {}.", some_of(lacking))));
 }
 
 /// Logs in, and gives OpenBao the keys. REQUIRES: `active` leads.
@@ -210,7 +167,7 @@ async::Task<void> note_lacking_rights(Pass& pass, bao::Endpoint active, bao::Tok
 async::Task<bool> send(Pass& pass, bao::Endpoint active, OidcIssuer issuer) {
   const auto login = co_await operator_login(pass, active);
   if (!login) {
-    note_no_login(pass, issuer, login.error());
+    note_no_login(pass, login.error());
     co_return false;
   }
   const bao::Token& token = login->token;
@@ -267,11 +224,12 @@ async::Task<bool> follow(Pass& pass, bool keys_in_doubt) {
     if (!is_transient(issuer.error().kind)) {
       note_trouble(pass,
                    "LoginKeysNotFollowed",
-                   fmt::format("The operator cannot read the API server's signing keys: {}. When "
-                               "they change, it, backups, upgrades and restores can no longer log "
-                               "in. Bind ClusterRole system:service-account-issuer-discovery to "
-                               "the operator's ServiceAccount.",
-                               issuer.error().message));
+                   "The operator cannot read the API server's signing keys, so its logins will "
+                   "fail when they change: " +
+                       excerpt(issuer.error().message),
+                   {way::repair({},
+                                "Bind ClusterRole system:service-account-issuer-discovery to the "
+                                "operator's ServiceAccount")});
     }
     pass.poll_after(kRetry);
     co_return false;

@@ -3,6 +3,7 @@
 // because a snapshot that is restored into it brings the logins of its cluster.
 #include "../health/active_server.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/raft/standby.hpp"
@@ -54,22 +55,21 @@ async::Task<Next> step_sign_in(Pass& pass) {
   }
   const Observation& seen = pass.observe();
   if (!pass.workload.initialized && !seen.stateful_set && seen.claims.empty()) {
-    pass.problem("NobodyCanSignIn",
-                 "Nobody will be able to sign in: spec.selfInit.requests creates no login, and the "
-                 "servers read it only once, at their "
-                 "first start. Add one first, or set spec.selfInit.oidc.enabled and "
-                 "spec.management.enabled, and declare logins in "
-                 "an OpenBaoConfiguration. If you will restore a snapshot into this cluster, you "
-                 "need none.");
+    pass.problem(degrading("NobodyCanSignIn",
+                           "Nobody will be able to sign in, because spec.selfInit.requests creates "
+                           "no login. Add one now: it is read only at the first start.",
+                           {way::edit("spec.selfInit.requests"),
+                            way::edit("spec.management.enabled",
+                                      "Or, with spec.selfInit.oidc.enabled, to declare logins in "
+                                      "an OpenBaoConfiguration")}));
     co_return Next::Continue;
   }
-  pass.problem("NobodyCanSignIn",
-               "Nobody can sign in: spec.selfInit.requests creates no login, and it is read only "
-               "once. Delete the cluster with its "
-               "volumes and make it again, for example with spec.selfInit.oidc.enabled and "
-               "spec.management.enabled, and declare "
-               "logins in an OpenBaoConfiguration. Only if you restore a snapshot into this "
-               "cluster, the logins of the snapshot are there.");
+  pass.problem(degrading("NobodyCanSignIn",
+                         "Nobody can sign in, because spec.selfInit.requests created no login, and "
+                         "it is read only at the first start.",
+                         {way::repair({},
+                                      "Delete the cluster with its volumes and create it again "
+                                      "with a login, or restore a snapshot that has one")}));
   co_return Next::Continue;
 }
 

@@ -49,7 +49,7 @@ Traffic decide_traffic(const Observation& seen) {
 
 std::string why_green_waits(const Observation& seen, const Traffic& traffic) {
   if (!traffic.known) {
-    return "the StatefulSet controller has not said which template the serving pods have.";
+    return "Kubernetes has not reported the revision of the serving pods yet.";
   }
   // A replacement may be the way out of a restart that has stopped halfway.
   if (traffic.label.first != api::kControllerRevisionLabel || api::is_replacing(seen.cluster)) {
@@ -57,10 +57,8 @@ std::string why_green_waits(const Observation& seen, const Traffic& traffic) {
   }
   for (const auto& [ordinal, pod] : seen.pods) {
     if (!pod.deleting && pod.revision != traffic.label.second) {
-      return fmt::format(
-          "{} has another template than the other serving pods, so that the Service "
-          "for clients could not select them all.",
-          pod.name);
+      return fmt::format("{} has other settings than the other servers, and has to restart first.",
+                         pod.name);
     }
   }
   return {};

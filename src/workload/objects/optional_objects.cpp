@@ -1,5 +1,6 @@
 #include "optional_objects.hpp"
 
+#include "../ways.hpp"
 #include "write_object.hpp"
 
 #include "baokeeper/base/hash.hpp"
@@ -33,12 +34,7 @@ async::Task<std::optional<Result<kube::Object>>> put(Pass& pass,
   auto live = co_await pass.services.api.get(object.ref);
   if (live) {
     if (!is_ours(live.value(), pass.cluster)) {
-      pass.problem(
-          "ForeignObject",
-          fmt::format("{} exists and does not belong to this cluster. It is left as it is; "
-                      "rename or delete it.",
-                      object.ref.text()),
-          true);
+      note_foreign(pass, std::string(object.ref.resource.kind), object.ref.key.name);
       co_return live;
     }
     kube::Object fields = object.body;
@@ -80,9 +76,11 @@ async::Task<Placed> place(Pass& pass,
     if (!*written && is_transient(written->error().kind)) {
       pass.failed(written->error(), object.ref.text() + " could not be written");
     } else if (!*written) {
-      pass.problem(all.refused,
-                   fmt::format("{} was refused: {}", object.ref.text(), written->error().message),
-                   true);
+      pass.problem(stalling(all.refused,
+                            fmt::format("Kubernetes refuses {}: {}",
+                                        object.ref.text(),
+                                        excerpt(written->error().message, 180)),
+                            {way::repair(), way::edit("spec", "If the error names a setting")}));
     }
     const bool well = *written && is_ours(written->value(), pass.cluster) &&
                       (all.check_status == nullptr || all.check_status(pass, written->value()));

@@ -7,7 +7,7 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::size_t kLongestControllerMessage = 300;
+constexpr std::size_t kLongestControllerMessage = 100;
 
 /// The first condition of one parent or ancestor by which the object is of no use, or null.
 const kube::Object* refusing_condition(const kube::Object& entry, std::int64_t generation) {

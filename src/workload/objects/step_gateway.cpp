@@ -1,5 +1,6 @@
 // The objects of spec.gateway.
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "optional_objects.hpp"
 #include "route_status.hpp"
 #include "write_object.hpp"
@@ -20,7 +21,10 @@ constexpr std::chrono::seconds kAnswerPause{10};
 bool check_route_status(Pass& pass, const kube::Object& live) {
   const auto gateway = text_at(pass.cluster.spec, schema::kSpec.gateway.gatewayRef.name);
   if (std::string refusal = gateway_refusal(live, gateway); !refusal.empty()) {
-    pass.problem("GatewayRefused", std::move(refusal), true);
+    pass.problem(stalling(
+        "GatewayRefused",
+        std::move(refusal),
+        {way::repair(), way::edit("spec.gateway", "If it names the wrong Gateway or listener")}));
     return false;
   }
   const auto created = parse_rfc3339(kube::text_at(live, {"metadata", "creationTimestamp"}));
@@ -57,12 +61,12 @@ async::Task<Next> step_gateway(Pass& pass) {
   const std::string missing =
       co_await place_optional(pass, std::move(routes), pass.memory.objects.routes);
   if (!missing.empty()) {
-    pass.problem("GatewayAPIMissing",
-                 fmt::format("spec.gateway is enabled, and the API server has no {}: install the "
-                             "definitions of the Gateway API. The operator looks again every "
-                             "minute.",
-                             missing),
-                 true);
+    pass.problem(stalling(
+        "GatewayAPIMissing",
+        fmt::format("spec.gateway is enabled, but Kubernetes does not know {}. Install the CRDs of "
+                    "the Gateway API.",
+                    missing),
+        {way::repair(), way::set("spec.gateway.enabled", false, "Or, to do without a Gateway")}));
   } else if (ends && !pass.error) {
     co_await remove_object(pass, map, std::move(made_uid));
   }

@@ -10,6 +10,7 @@
 #include "../standby/peer_site.hpp"
 #include "../steps.hpp"
 #include "../tls/client_authority.hpp"
+#include "../ways.hpp"
 #include "decide_traffic.hpp"
 #include "keep_template.hpp"
 #include "live_set.hpp"
@@ -42,18 +43,20 @@ void check_api_address(Pass& pass, const resources::Inputs& inputs) {
     return;
   }
   if (!unreadable.empty() && inputs.api_server.endpoints.empty()) {
-    pass.problem("APIServerEndpointsUnknown",
-                 fmt::format("The operator cannot read where the API server listens (EndpointSlice "
-                             "default/kubernetes: {}), so where network policies are enforced the "
-                             "servers may not reach it and wait: apply the operator's Role in "
-                             "namespace default, which comes with its chart, or set "
-                             "spec.network.apiServerEndpointIPs.",
-                             unreadable));
+    pass.problem(degrading(
+        "APIServerEndpointsUnknown",
+        "The network policy may keep the servers from the API server, because the operator cannot "
+        "read its address: " +
+            excerpt(unreadable, 100),
+        {way::repair({},
+                     "Apply the operator's Role in namespace default, which comes with its chart"),
+         way::edit("spec.network.apiServerEndpointIPs", "Or, to name the addresses yourself")}));
   } else if (inputs.api_server.cidr.empty() && inputs.api_server.endpoints.empty()) {
-    pass.problem("APIServerAddressUnknown",
-                 "The operator does not know where pods reach the API server, so the network "
-                 "policy does not let the servers label their pods or join each other by label: "
-                 "set spec.network.apiServerCIDR, or --api-server-cidr of the operator.");
+    pass.problem(degrading("APIServerAddressUnknown",
+                           "The network policy keeps the servers from the API server, because the "
+                           "operator does not know its address.",
+                           {way::edit("spec.network.apiServerCIDR"),
+                            way::repair({}, "Or start the operator with --api-server-cidr")}));
   }
 }
 

@@ -2,6 +2,7 @@
 // spec.observability.metrics.serviceMonitor, and the CiliumNetworkPolicy of
 // spec.network.apiServerEgress.
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "optional_objects.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -18,12 +19,13 @@ async::Task<Next> step_service_monitor(Pass& pass) {
   const std::string missing = co_await place_marked(
       pass, std::move(service), std::move(monitors), pass.memory.objects.monitors);
   if (!missing.empty()) {
-    pass.problem(
-        "ServiceMonitorMissing",
-        "spec.observability.metrics.serviceMonitor is on, and the API server does not know "
-        "the kind ServiceMonitor: install the Prometheus Operator's definitions, or set "
-        "enabled to false there. The operator looks again every minute.",
-        true);
+    pass.problem(stalling("ServiceMonitorMissing",
+                          "spec asks for a ServiceMonitor, but Kubernetes does not know that kind. "
+                          "Install the CRDs of the Prometheus Operator.",
+                          {way::repair(),
+                           way::set("spec.observability.metrics.serviceMonitor.enabled",
+                                    false,
+                                    "Or, to do without one")}));
   }
   co_return Next::Continue;
 }
@@ -36,11 +38,13 @@ async::Task<Next> step_cilium_policy(Pass& pass) {
   const std::string missing = co_await place_marked(
       pass, std::move(mark), std::move(policies), pass.memory.objects.cilium_policies);
   if (!missing.empty()) {
-    pass.problem("CiliumMissing",
-                 "spec.network.apiServerEgress.mode is Cilium, and the API server does not know "
-                 "the kind CiliumNetworkPolicy. Remove the block if this cluster has no Cilium, or "
-                 "one without that kind, such as GKE's. The operator looks again every minute.",
-                 true);
+    pass.problem(
+        stalling("CiliumMissing",
+                 "spec.network.apiServerEgress.mode is Cilium, but Kubernetes does not know the "
+                 "kind CiliumNetworkPolicy.",
+                 {way::set("spec.network.apiServerEgress",
+                           nullptr,
+                           "If there is no Cilium, or one without that kind, such as GKE's")}));
   }
   co_return Next::Continue;
 }

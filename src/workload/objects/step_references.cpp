@@ -4,6 +4,7 @@
 #include "../secrets.hpp"
 #include "../steps.hpp"
 #include "../tls/external_certificates.hpp"
+#include "../ways.hpp"
 #include "live_set.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
@@ -107,24 +108,28 @@ async::Task<bool> read_references(Pass& pass, std::vector<Reference> references)
 void report_references(Pass& pass, const ReferencesMemory& known) {
   const bool overdue = pass.timed_out(kNotUsable.text(), known.unusable, kTimeToArrive);
   if (!known.unusable.empty()) {
-    pass.problem(kNotUsable,
-                 known.unusable +
-                     " No server can start without it, so none is restarted for an "
-                     "edit. Create or correct it, or remove the reference.",
-                 pass.workload.initialized || overdue);
+    pass.problem({.reason = kNotUsable,
+                  .message = known.unusable + " No server starts or restarts without it.",
+                  .needs_person = pass.workload.initialized || overdue,
+                  .ways = {way::repair({}, "Create or correct it"),
+                           way::edit("spec", "Or, to correct or remove the reference")}});
     pass.poll_after(kReferencesPoll);
   } else if (known.certificate_ends && *known.certificate_ends < pass.services.clock.wall_now()) {
-    pass.problem(kNotUsable,
-                 "The certificate in the Secret of spec.tls.publicSecretName has expired, so "
-                 "clients refuse it. Renew it; the servers load the new one by themselves.");
+    pass.problem(degrading(
+        kNotUsable,
+        "The certificate of spec.tls.publicSecretName has expired, so clients refuse it. Put a new "
+        "one into its Secret.",
+        {way::repair(fmt::format(
+            "secret/{}", text_at(pass.cluster.spec, schema::kSpec.tls.publicSecretName)))}));
   } else if (known.certificate_ends &&
              *known.certificate_ends - pass.services.clock.wall_now() < known.certificate_notice) {
-    pass.problem(
-        "TLSCertificateExpiring",
-        fmt::format("tls.crt of Secret {} expires at {}. Put a new one there before; the operator "
-                    "does not renew the certificate of spec.tls.publicSecretName.",
-                    text_at(pass.cluster.spec, schema::kSpec.tls.publicSecretName),
-                    format_rfc3339(*known.certificate_ends)));
+    const auto secret = text_at(pass.cluster.spec, schema::kSpec.tls.publicSecretName);
+    pass.problem(degrading("TLSCertificateExpiring",
+                           fmt::format("The certificate in Secret {} expires at {}, and the "
+                                       "operator does not renew it. Put a new one there.",
+                                       secret,
+                                       format_rfc3339(*known.certificate_ends)),
+                           {way::repair(fmt::format("secret/{}", secret))}));
   }
 }
 
@@ -145,19 +150,18 @@ void check_audit_claims(Pass& pass) {
         api::wanted_release(cluster, pass.services.settings.openbao_repository).image !=
             cluster.release()->image;
     if (!is_frozen(cluster) && !blue_green_comes && !api::has_new_request(cluster)) {
-      pass.problem(
-          "AuditVolumeMissing",
-          "spec.auditFileStorage.mode is PerServer, and Kubernetes cannot add a PVC to the "
-          "pods of a StatefulSet that exists, so the servers keep their settings. Take "
-          "the edit back, or run kubectl baokeeper replace: the new servers get the PVCs.",
-          true);
+      pass.problem(stalling("AuditVolumeMissing",
+                            "spec.auditFileStorage.mode is PerServer, but Kubernetes cannot add a "
+                            "PVC to existing servers, so they keep their settings.",
+                            {way::replace({}, "To move to new servers, which get the PVCs"),
+                             way::edit("spec.auditFileStorage", "Or, to take the edit back")}));
     }
   } else if (lacks_claims(api::read_set_name(cluster))) {
-    pass.problem("AuditVolumeMissing",
-                 "The read replicas were created before spec.auditFileStorage.mode was PerServer, "
-                 "so their audit files are gone with each pod. Set spec.readReplicas.replicas to "
-                 "0, and back once they have left.",
-                 true);
+    pass.problem(
+        stalling("AuditVolumeMissing",
+                 "The read replicas have no PVCs for audit files, because they are older than "
+                 "spec.auditFileStorage.mode PerServer.",
+                 {way::set("spec.readReplicas.replicas", 0, "Set it back once they have left")}));
   }
 }
 

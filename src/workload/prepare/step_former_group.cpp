@@ -6,6 +6,7 @@
 // cluster, and are left alone.
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/names.hpp"
 
@@ -36,20 +37,17 @@ bool are_somebody_elses(Pass& pass) {
     if (!foreign || controller_group(kube::Store::parse(*set)) != kube::other_api_group()) {
       continue;
     }
-    pass.problem(
+    pass.problem(stalling(
         "ForeignObject",
-        fmt::format("StatefulSet {0} belongs to OpenBaoCluster {1} of the API group {2}, and this "
-                    "operator serves {3}: nothing of it is touched. To go on with its servers and "
-                    "data here, first stop the operator that looks after it there, then: kubectl "
-                    "-n {4} annotate openbaoclusters.{3} {1} {5}={6}",
+        fmt::format("StatefulSet {} belongs to an OpenBaoCluster of the API group {}, and this "
+                    "operator serves {}, so it touches nothing.",
                     set->name(),
-                    pass.cluster.key.name,
                     kube::other_api_group(),
-                    kube::kOpenBaoClusters.group,
-                    pass.cluster.key.namespace_,
-                    api::kSourceUidAnnotation,
-                    set->controller_uid()),
-        true);
+                    kube::kOpenBaoClusters.group),
+        {way::annotate(
+            api::kSourceUidAnnotation,
+            std::string(set->controller_uid()),
+            "To go on with its servers and data here, after stopping the other operator")}));
     return true;
   }
   return false;

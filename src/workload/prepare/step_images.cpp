@@ -3,6 +3,7 @@
 // about and nothing else: what runs goes on.
 #include "../pass.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/image_verification.hpp"
 #include "baokeeper/api/names.hpp"
@@ -87,17 +88,23 @@ void drop_unused(const api::Cluster& cluster,
   });
 }
 
-std::string remedy(const Error& error, bool blocks) {
-  const std::string_view meanwhile = blocks
-                                         ? "Nothing is started with it; what runs goes on."
-                                         : "It runs all the same, because failurePolicy is Warn.";
+std::string consequence(bool blocks) {
+  return blocks ? "Nothing new starts with it."
+                : "It runs all the same, because failurePolicy is Warn.";
+}
+
+Ways ways_to_verify(const api::UsedImage& used, const Error& error) {
+  const api::WayOut edit =
+      way::edit(used.path.starts_with("spec.") && !used.path.contains(' ') ? used.path : "spec",
+                "To name another image, or to correct the verification");
   if (error.reason == registry::kNotSigned) {
-    return fmt::format("Sign it with cosign sign --key, or name an image that is signed. {}",
-                       meanwhile);
+    return {way::repair({}, "Sign the image with cosign sign --key"), edit};
   }
-  return error.kind == ErrorKind::Misconfigured
-             ? fmt::format("Correct the field. {}", meanwhile)
-             : fmt::format("The operator asks again within five minutes. {}", meanwhile);
+  if (error.kind == ErrorKind::Misconfigured) {
+    return {edit};
+  }
+  return {way::repair({}, "Let the operator reach the registry; it asks again within five minutes"),
+          edit};
 }
 
 }  // namespace
@@ -133,17 +140,22 @@ async::Task<bool> check_images(Pass& pass) {
       continue;
     }
     const Error& error = answer->digest.error();
-    std::string message = fmt::format(
-        "{} is not verified: {}. {}", used.path, error.message, remedy(error, policy.blocks));
+    std::string message = fmt::format("{} is not verified: {} {}",
+                                      used.path,
+                                      excerpt(error.message, 170),
+                                      consequence(policy.blocks));
     if (policy.blocks) {
       pass.facts.refused = true;
-      pass.problem(kFailed, message, !is_transient(error.kind));
+      pass.problem({.reason = kFailed,
+                    .message = message,
+                    .needs_person = !is_transient(error.kind),
+                    .ways = ways_to_verify(used, error)});
     }
     failures.push_back(std::move(message));
     pass.requeue_after(std::max<async::Duration>(answer->next_try - pass.services.clock.now(),
                                                  std::chrono::seconds{1}));
   }
-  pass.facts.images.trouble = sentences(failures);
+  pass.facts.images.trouble = sentences(failures, 280);
   drop_unused(pass.cluster, images, records);
   if (records != pass.workload.images) {
     pass.workload.images = std::move(records);

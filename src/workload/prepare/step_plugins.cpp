@@ -4,6 +4,7 @@
 #include "../pass.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/names.hpp"
@@ -123,12 +124,14 @@ void report_unchecked(Pass& pass, std::string_view why) {
 
 void hold_edit(Pass& pass, const servers::PluginVerdict& verdict) {
   pass.facts.refused = true;
-  pass.problem(servers::kPluginsDiffer,
-               fmt::format("{} The servers keep their settings until then. To go on without this "
-                           "check, add {} to spec.upgrade.skipChecks.",
-                           verdict.message,
-                           servers::kPluginsMatch),
-               verdict.kind == servers::PluginVerdict::Kind::Conflict);
+  const bool conflicts = verdict.kind == servers::PluginVerdict::Kind::Conflict;
+  pass.problem({.reason = servers::kPluginsDiffer,
+                .message = excerpt(verdict.message, 250),
+                .needs_person = conflicts,
+                .ways = {conflicts ? way::edit("spec.plugins") : way::wait(),
+                         way::edit("spec.upgrade.skipChecks",
+                                   fmt::format("To go on without this check, add {}",
+                                               servers::kPluginsMatch))}});
   pass.poll_after(kPluginsRecheck);
 }
 

@@ -11,6 +11,7 @@
 #include "../return/step_return.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "decide_adopted_upgrade.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -151,7 +152,7 @@ bool may_begin(Pass& pass) {
   if (why.empty()) {
     return true;
   }
-  pass.problem("VolumesOfAnotherLife", std::move(why), true);
+  pass.problem(stalling("VolumesOfAnotherLife", std::move(why), {way::repair()}));
   return false;
 }
 
@@ -307,9 +308,8 @@ async::Task<std::vector<api::FieldProblem>> problems_of_spec(Pass& pass) {
     pass.event(true,
                "FieldKept",
                "Reconcile",
-               "This release of the operator has a new rule. The cluster goes on as it is; the "
-               "rule applies when you change the field. " +
-                   api::summary(news));
+               "A new rule of this release applies when you next change the field: " +
+                   excerpt(api::summary(news), 220));
   }
   co_return refused;
 }
@@ -339,7 +339,12 @@ async::Task<Next> step_validation(Pass& pass) {
   if (!problems.empty()) {
     pass.facts.refused = true;
     for (const auto& refused : problems) {
-      pass.problem(refused.reason, refused.message, true);
+      const bool in_spec = refused.path.starts_with("spec");
+      pass.problem(stalling(refused.reason,
+                            refused.message,
+                            {!in_spec                ? way::repair()
+                             : refused.unknown_field ? way::set(refused.path, nullptr)
+                                                     : way::edit(refused.path)}));
     }
     pass.as_accepted = co_await take_accepted_spec(pass, problems);
   }

@@ -1,5 +1,6 @@
 #include "decide_membership.hpp"
 
+#include "../ways.hpp"
 #include "decide_members.hpp"
 
 #include "baokeeper/base/duration.hpp"
@@ -54,10 +55,11 @@ MembershipDecision decide_join(const Observation& seen,
     return {MembershipDecisionKind::Report,
             ordinal,
             "JoinPending",
-            fmt::format("{0} does not reach the leader. Check the network between the pods (ports "
-                        "8200 and 8201), DNS and the logs of {0}.",
+            fmt::format("{} cannot reach the leader to join it. Check DNS, and ports 8200 and 8201 "
+                        "between the pods.",
                         name),
-            {}};
+            {},
+            {way::repair(), way::read_log(name)}};
   }
   if (peer->voter && uninitialized_for < kVoterPatience) {
     return {MembershipDecisionKind::Wait,
@@ -95,10 +97,15 @@ std::string advice_for_refused_volume(const Observation& seen) {
     return {};
   }
   return fmt::format(
-      "An earlier self-initialization failed on the volume of {0}, and OpenBao never opens such a "
-      "volume. To start over, correct spec.selfInit, then delete PersistentVolumeClaim data-{0} "
-      "and pod {0}.",
+      "An earlier self-initialization failed on the volume of {}, and OpenBao never opens such a "
+      "volume. Start over with a new one.",
       pod->second.name);
+}
+
+Ways ways_to_start_over(const std::string& pod) {
+  return {
+      way::wipe(pod, "Once spec.selfInit is right, and only if nobody has stored anything there"),
+      way::edit("spec.selfInit")};
 }
 
 MembershipDecision decide_self_init(const Observation& seen,
@@ -124,30 +131,36 @@ MembershipDecision decide_self_init(const Observation& seen,
   const bool last_copy_possible = !pod->second.found_no_data || used ||
                                   later_servers_may_have_data(seen) || !seen.claims.contains(0);
   if (last_copy_possible && opened) {
-    return {MembershipDecisionKind::Report,
-            0,
-            "SelfInitFailed",
-            fmt::format("Self-initialization failed in {0}, and its server opened the volume all "
-                        "the same: some of what spec.selfInit.requests asks for is missing. If "
-                        "nobody stored anything there yet, delete PersistentVolumeClaim data-{0} "
-                        "and pod {0} to start over. The server said: {1}",
-                        name,
-                        pod->second.last_words),
-            {}};
+    return {
+        MembershipDecisionKind::Report,
+        0,
+        "SelfInitFailed",
+        fmt::format(
+            "Self-initialization failed in {}, so some of spec.selfInit.requests is missing: {}",
+            name,
+            excerpt(pod->second.last_words, 170)),
+        {},
+        ways_to_start_over(name)};
   }
   if (last_copy_possible) {
     if (std::string advice = advice_for_refused_volume(seen); !advice.empty()) {
-      return {MembershipDecisionKind::Report, 0, "SelfInitFailed", std::move(advice), {}};
+      return {MembershipDecisionKind::Report,
+              0,
+              "SelfInitFailed",
+              std::move(advice),
+              {},
+              ways_to_start_over(name)};
     }
-    return {MembershipDecisionKind::Report,
-            0,
-            "ServerExits",
-            fmt::format("{} ends with code {}. Its volume may hold data, so it is left alone. The "
-                        "server says: {}",
-                        name,
-                        *pod->second.last_exit,
-                        pod->second.last_words),
-            {}};
+    return {
+        MembershipDecisionKind::Report,
+        0,
+        "ServerExits",
+        fmt::format("OpenBao exits with code {} in {}, whose volume may hold data and is kept: {}",
+                    *pod->second.last_exit,
+                    name,
+                    excerpt(pod->second.last_words, 170)),
+        {},
+        {way::read_log(name), way::edit("spec", "If the log blames a setting")}};
   }
   const bool changed = history.failed_hash != hash;
   const std::string& words =
@@ -155,21 +168,22 @@ MembershipDecision decide_self_init(const Observation& seen,
   const auto due = history.at ? *history.at + retry_delay(history.attempts) : seen.now;
   if (!changed && due > seen.now) {
     const auto rest = std::chrono::duration_cast<std::chrono::seconds>(due - seen.now);
-    return {MembershipDecisionKind::Wait,
-            0,
-            "SelfInitFailed",
-            fmt::format("Self-initialization failed. Correct spec.selfInit, and the operator tries "
-                        "again at once. The server says: {}",
-                        words),
-            rest + std::chrono::seconds{1}};
+    return {
+        MembershipDecisionKind::Wait,
+        0,
+        "SelfInitFailed",
+        fmt::format(
+            "Self-initialization failed, and is tried again when spec.selfInit is corrected: {}",
+            excerpt(words, 170)),
+        rest + std::chrono::seconds{1},
+        {way::edit("spec.selfInit")}};
   }
   return {MembershipDecisionKind::ReplaceVolume,
           0,
           "SelfInitFailed",
-          fmt::format("Self-initialization failed, so the server starts again on an empty volume. "
-                      "The server says: {}",
-                      words),
-          {}};
+          fmt::format("Self-initialization failed, and is tried again: {}", excerpt(words, 170)),
+          {},
+          {way::edit("spec.selfInit")}};
 }
 
 }  // namespace baokeeper::workload

@@ -9,6 +9,8 @@
 // directory empty, and nobody can have used the server since.
 #pragma once
 
+#include "../ways.hpp"
+
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
@@ -35,6 +37,7 @@ struct MembershipDecision {
   Reason reason;
   std::string message;
   std::chrono::seconds again{0};
+  Ways ways{};
 };
 
 /// How long a server may stay uninitialized while it joins; a normal join takes 5 to 6 s.
@@ -54,9 +57,11 @@ MembershipDecision decide_join(const Observation& seen,
 /// were still to come. Later versions refuse such a volume.
 bool opened_after_failure(const Observation& seen);
 
-/// The way out where server 0 refuses its volume after a failed self-initialization, and no other
+/// The sentence where server 0 refuses its volume after a failed self-initialization, and no other
 /// server has data; else empty. For volumes that the operator may not replace by itself.
 std::string advice_for_refused_volume(const Observation& seen);
+/// The ways out of that.
+Ways ways_to_start_over(const std::string& pod);
 
 /// What status.workload.selfInit remembers of failed self-initialisations.
 struct SelfInitHistory {

@@ -56,8 +56,8 @@ int highest_claim(const Observation& seen) {
   return seen.claims.empty() ? -1 : seen.claims.rbegin()->first;
 }
 
-/// Why no server may leave; "" when one may.
-std::string unsound(const Observation& seen, const Servers& servers) {
+/// Why no server may leave, as a Wait for server `next`; nothing when one may.
+std::optional<ShrinkDecision> unsound(const Observation& seen, const Servers& servers, int next) {
   for (int ordinal = 0; ordinal < std::min(servers.wanted(), seen.stateful_set->replicas);
        ++ordinal) {
     if (servers.goes(ordinal)) {
@@ -70,13 +70,14 @@ std::string unsound(const Observation& seen, const Servers& servers) {
                        (peer->leader || seen.servers.at(ordinal).following);
     const auto loss = sound ? servers::loses_volume(seen, ordinal) : std::nullopt;
     if (const auto trouble = loss ? loss : servers::cannot_lead(seen, ordinal)) {
-      return trouble->message + " It stays in the cluster, so the operator removes no server.";
+      return ShrinkDecision{Kind::Wait, next, trouble->message, servers.name(ordinal)};
     }
     if (!sound) {
-      return fmt::format(
-          "{} stays in the cluster, and does not vote and follow the leader yet. The operator "
-          "removes no server before it does.",
-          servers.name(ordinal));
+      return ShrinkDecision{
+          Kind::Wait,
+          next,
+          fmt::format("{} has to vote and follow the leader first.", servers.name(ordinal)),
+          servers.name(ordinal)};
     }
   }
   return {};
@@ -93,19 +94,19 @@ bool one_that_stays_is_down(const Observation& seen, const Servers& servers) {
   return false;
 }
 
-/// A voter that no pod stands for does not come back by itself. "" where there is none.
-std::string advice_for_voter_without_pod(const Observation& seen) {
+/// Why `next` stays. A voter that no pod stands for does not come back by itself.
+ShrinkDecision needed_for_quorum(const Observation& seen, const Servers& servers, int next) {
+  ShrinkDecision wait{
+      Kind::Wait, next, fmt::format("Without {} the quorum would be lost.", servers.name(next))};
   for (const auto& peer : seen.peers) {
     const auto ordinal = servers::ordinal_of(peer.name, seen.name);
     if (peer.voter && ordinal && *ordinal >= seen.stateful_set->replicas) {
-      return fmt::format(
-          " {} votes and has no pod. Set spec.replicas to {}, and lower it again when the cluster "
-          "is Ready.",
-          peer.name,
-          *ordinal + 1);
+      wait.message += fmt::format(" {} votes and has no pod.", peer.name);
+      wait.replicas = *ordinal + 1;
+      break;
     }
   }
-  return {};
+  return wait;
 }
 
 /// The pod is down, and the changed template is not the cause. A restart would wait for it forever.
@@ -130,8 +131,8 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
   if (next < 0 || restart_goes_first(seen)) {
     return {};
   }
-  if (std::string why = unsound(seen, servers); !why.empty()) {
-    return {Kind::Wait, next, std::move(why)};
+  if (auto wait = unsound(seen, servers, next)) {
+    return std::move(*wait);
   }
   // Where the quorum needs that one, a surplus server that does not follow goes before it.
   const auto holds_without = [&seen, &servers](int ordinal) {
@@ -146,11 +147,7 @@ ShrinkDecision remove_next(const Observation& seen, const Servers& servers, int 
     next = holds ? other : next;
   }
   if (!holds) {
-    return {Kind::Wait,
-            next,
-            fmt::format("Without {} the quorum would be lost.{}",
-                        servers.name(next),
-                        advice_for_voter_without_pod(seen))};
+    return needed_for_quorum(seen, servers, next);
   }
   if (servers.peer(next)->leader) {
     return {Kind::StepDown, next, {}};
@@ -221,13 +218,12 @@ ShrinkDecision decide_shrink(const Observation& seen) {
     // Nothing is taken that was not this cluster's own, unless its server just left.
     const bool ours = there && (ordinal < running || seen.cluster.has_uid(claim->second.owner_uid));
     if (ours && servers.goes(ordinal) && servers.peer(ordinal) == nullptr) {
-      std::string why = unsound(seen, servers);
+      const auto wait = unsound(seen, servers, ordinal);
       const auto pod = seen.pods.find(ordinal);
-      if (!why.empty() && pod != seen.pods.end() && pod->second.ready &&
-          !servers.is_leaving(ordinal)) {
+      if (wait && pod != seen.pods.end() && pod->second.ready && !servers.is_leaving(ordinal)) {
         return {Kind::Leave, ordinal, {}};  // it would answer with old data meanwhile
       }
-      return {why.empty() ? Kind::RemoveVolume : Kind::Wait, ordinal, std::move(why)};
+      return wait.value_or(ShrinkDecision{Kind::RemoveVolume, ordinal, {}});
     }
   }
   const int last = running - 1;

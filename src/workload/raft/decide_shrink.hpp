@@ -27,6 +27,8 @@ struct ShrinkDecision {
   Kind kind = Kind::Settled;
   int ordinal = 0;
   std::string message;
+  std::string awaited{};  // the server that a Wait is for, if it is one
+  int replicas = 0;       // the spec.replicas that ends a Wait, if only that does
 
   bool operator==(const ShrinkDecision&) const = default;
 };

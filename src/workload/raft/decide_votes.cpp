@@ -1,5 +1,7 @@
 #include "decide_votes.hpp"
 
+#include "../ways.hpp"
+
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -44,15 +46,15 @@ std::vector<std::string> names_where(const std::vector<Vote>& votes, const auto&
   return names;
 }
 
-std::string vote_commands(const std::vector<Vote>& votes) {
-  std::vector<std::string> commands;
+Ways vote_commands(const std::vector<Vote>& votes) {
+  Ways commands;
   for (const std::string& name : names_where(votes, needs_promotion)) {
-    commands.push_back("bao operator raft promote " + name);
+    commands.push_back(way::run_bao("operator raft promote " + name));
   }
   for (const std::string& name : names_where(votes, needs_demotion)) {
-    commands.push_back("bao operator raft demote " + name);
+    commands.push_back(way::run_bao("operator raft demote " + name));
   }
-  return fmt::format("{}", fmt::join(commands, "; "));
+  return commands;
 }
 
 }  // namespace
@@ -95,46 +97,46 @@ std::set<std::string> wrong_votes(const std::vector<Vote>& votes) {
 
 api::Problem describe_votes(const std::vector<Vote>& votes, VoteObstacle obstacle) {
   std::vector<std::string> parts;
-  const auto add = [&](const auto& matches, std::string_view state, std::string_view next = {}) {
-    const auto names = names_where(votes, matches);
-    if (!names.empty()) {
-      parts.push_back(fmt::format("{}: {}.", state, fmt::join(names, ", ")));
-    }
-    if (!names.empty() && !next.empty() && obstacle == VoteObstacle::None) {
-      parts.emplace_back(next);
+  const auto add = [&](const auto& matches, std::string_view state) {
+    if (const auto names = names_where(votes, matches); !names.empty()) {
+      parts.push_back(fmt::format("{} {}.", state, some_of(names)));
     }
   };
-  add([](const Vote& vote) { return !vote.in_raft; }, "These servers are not in Raft");
+  add([](const Vote& vote) { return !vote.in_raft; }, "Raft does not list");
   add([](const Vote& vote) { return vote.role == VoteRole::Voter && vote.in_raft && !vote.barred; },
-      "These servers do not vote yet",
-      "Autopilot promotes each once it is healthy.");
-  add(needs_promotion,
-      "These servers should vote, but OpenBao lists them as non-voters",
-      "The operator promotes each once it has caught up with the leader.");
+      "Autopilot has not yet given a vote to");
+  add(needs_promotion, "OpenBao wrongly denies a vote to");
   const bool missing = !parts.empty();
   add([](const Vote& vote) { return vote.role == VoteRole::NonVoter; },
-      "These servers must not vote, but they do or are about to",
-      "The operator demotes each when the quorum holds without it.");
+      "OpenBao wrongly allows a vote to");
   if (parts.empty()) {
     return {};
   }
-  if (obstacle == VoteObstacle::SwitchOver) {
-    parts.emplace_back(
-        "The standby may be switching over, so the operator takes the votes back only after they "
-        "have not changed for two minutes.");
+  const auto wrong = names_where(votes, [](const Vote&) { return true; });
+  Ways ways = obstacle == VoteObstacle::Forbidden ? vote_commands(votes) : Ways();
+  const bool forbidden = !ways.empty();
+  if (forbidden) {
+    parts.emplace_back("The operator's policy does not let it change votes.");
+    ways.push_back(way::create_login("Or, to give the operator that right"));
+  } else if (obstacle == VoteObstacle::SwitchOver) {
+    parts.emplace_back("The standby may be switching over, so the operator waits two minutes.");
+    ways = {way::wait()};
+  } else {
+    if (std::ranges::any_of(votes, [](const Vote& vote) {
+          return needs_promotion(vote) || needs_demotion(vote);
+        })) {
+      parts.emplace_back("The operator corrects that once it is safe.");
+    }
+    const auto away = std::ranges::find_if(votes, [](const Vote& vote) {
+      return vote.role == VoteRole::Voter && (!vote.running || !vote.in_raft || !vote.caught_up);
+    });
+    ways = {away == votes.end() ? way::wait() : way::bring_back("pod/" + away->name)};
   }
-  const std::string commands = obstacle == VoteObstacle::Forbidden ? vote_commands(votes) : "";
-  if (!commands.empty()) {
-    parts.push_back(
-        "The operator may not change votes. Give policy openbao-operator the capability update on "
-        "sys/storage/raft/promote and sys/storage/raft/demote, or run these with a token of your "
-        "own, one at a time and while the servers are up: " +
-        commands);
-  }
-  return {missing ? Reason("VotersMissing") : Reason("UnexpectedVoter"),
-          fmt::format("{}", fmt::join(parts, " ")),
-          !commands.empty(),
-          {}};
+  return {.reason = missing ? Reason("VotersMissing") : Reason("UnexpectedVoter"),
+          .message = fmt::format("{}", fmt::join(parts, " ")),
+          .needs_person = forbidden,
+          .ways = std::move(ways),
+          .subjects = wrong};
 }
 
 }  // namespace baokeeper::workload

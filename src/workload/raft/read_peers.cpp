@@ -4,6 +4,7 @@
 #include "../health/active_server.hpp"
 #include "../login/shared_login.hpp"
 #include "../standby/peer_site.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/move_in.hpp"
 
@@ -31,13 +32,7 @@ async::Task<Result<servers::Leader>> reach_leader(Pass& pass) {
   }
   const auto token = co_await operator_token(pass, *at);
   if (token.is(ErrorKind::NotFound)) {
-    co_return make_error(
-        ErrorKind::NotFound,
-        fmt::format(
-            "the operator has no login until you run kubectl baokeeper create-login {} -n {} "
-            "with an administrator's token in BAO_TOKEN",
-            pass.cluster.key.name,
-            pass.cluster.key.namespace_));
+    co_return make_error(ErrorKind::NotFound, "the operator has no login to OpenBao");
   }
   if (!token) {
     co_return make_error(token.error().kind,
@@ -57,10 +52,14 @@ async::Task<Result<Done>> read_peers(Pass& pass, Result<servers::Leader> leader)
   co_return Done{};
 }
 
-async::Task<std::string> read_peers(Pass& pass) {
+async::Task<Result<Done>> read_peers(Pass& pass) {
   auto leader = co_await reach_leader(pass);
-  const auto read = co_await read_peers(pass, std::move(leader));
-  co_return read ? std::string() : read.error().message;
+  co_return co_await read_peers(pass, std::move(leader));
+}
+
+Ways ways_to_read_peers(const Error& error) {
+  return {is_transient(error.kind) || error.kind == ErrorKind::NoLeader ? way::bring_back({})
+                                                                        : way::create_login()};
 }
 
 }  // namespace baokeeper::workload

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "../pass.hpp"
+#include "../ways.hpp"
 #include "decide_quorum.hpp"
 
 #include "baokeeper/servers/raft.hpp"
@@ -16,7 +17,10 @@ async::Task<Result<servers::Leader>> reach_leader(Pass& pass);
 
 /// Keeps it in memory for the next Observation.
 async::Task<Result<Done>> read_peers(Pass& pass, Result<servers::Leader> leader);
-/// The same with a login of its own. It returns why they are not known, for people.
-async::Task<std::string> read_peers(Pass& pass);
+/// The same with a login of its own.
+async::Task<Result<Done>> read_peers(Pass& pass);
+
+/// What a person can do where that has failed.
+Ways ways_to_read_peers(const Error& error);
 
 }  // namespace baokeeper::workload

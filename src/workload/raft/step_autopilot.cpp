@@ -4,6 +4,7 @@
 #include "../health/active_server.hpp"
 #include "../login/recovery_login.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/autopilot.hpp"
 #include "baokeeper/api/labels.hpp"
@@ -40,35 +41,21 @@ void ask_to_send(Pass& pass,
                  const api::Autopilot& settings,
                  const std::string& hash,
                  const std::string& why) {
-  pass.problem(
+  pass.problem(degrading(
       "AutopilotNotSent",
-      fmt::format("The Raft autopilot settings changed (spec.configuration.raft.autopilot, or its "
-                  "minQuorum with spec.replicas) and were not sent, because {}. Send them with a "
-                  "token of your own: bao operator raft autopilot set-config "
-                  "-cleanup-dead-servers={} -dead-server-last-contact-threshold={} "
-                  "-last-contact-threshold={} -max-trailing-logs={} -min-quorum={} "
-                  "-server-stabilization-time={}; then say so: kubectl -n {} annotate --overwrite "
-                  "openbaocluster {} {}={}",
-                  why,
-                  settings.cleanup_dead_servers,
-                  settings.dead_server_last_contact_threshold,
-                  settings.last_contact_threshold,
-                  settings.max_trailing_logs,
-                  settings.min_quorum,
-                  settings.server_stabilization_time,
-                  pass.cluster.key.namespace_,
-                  pass.cluster.key.name,
-                  api::kAutopilotSentAnnotation,
-                  hash));
-}
-
-std::string token_hint(const Pass& pass) {
-  return fmt::format(
-      "(a Secret {} with another token, as key \"token\" and with label {}={}, is used "
-      "as well)",
-      api::root_token_name(pass.cluster),
-      api::kClusterLabel,
-      pass.cluster.key.name);
+      fmt::format("The operator cannot send the changed Raft autopilot settings, because {}.", why),
+      {way::run_bao(fmt::format("operator raft autopilot set-config "
+                                "-cleanup-dead-servers={} -dead-server-last-contact-threshold={} "
+                                "-last-contact-threshold={} -max-trailing-logs={} -min-quorum={} "
+                                "-server-stabilization-time={}",
+                                settings.cleanup_dead_servers,
+                                settings.dead_server_last_contact_threshold,
+                                settings.last_contact_threshold,
+                                settings.max_trailing_logs,
+                                settings.min_quorum,
+                                settings.server_stabilization_time)),
+       way::annotate(api::kAutopilotSentAnnotation, hash, "After that, to say that they were sent"),
+       way::create_login("Or, to let the operator send them")}));
 }
 
 /// The operator has no token for the servers.
@@ -83,17 +70,15 @@ void note_no_login(Pass& pass,
   }
   pass.poll_after(std::chrono::minutes{1});
   if (!pass.workload.self_initialized && !pass.cluster.oidc()) {
-    const std::string why = fmt::format("Secret {} is not there or has no token {}",
-                                        api::root_token_name(pass.cluster),
-                                        token_hint(pass));
+    const std::string why =
+        fmt::format("it has no token in Secret {}", api::root_token_name(pass.cluster));
     ask_to_send(pass, settings, hash, why);
     return;
   }
-  pass.problem("AutopilotConfigJWTPrerequisitesMissing",
-               fmt::format("The Raft autopilot settings could not be sent, because the "
-                           "operator cannot log in: {}. Check role openbao-operator of the "
-                           "auth mount jwt-operator, its audience and its subject.",
-                           error.message));
+  pass.problem(degrading(
+      "AutopilotConfigJWTPrerequisitesMissing",
+      "The operator cannot log in to send the Raft autopilot settings: " + excerpt(error.message),
+      {way::create_login()}));
 }
 
 /// The servers did not take them.
@@ -108,23 +93,18 @@ void note_refusal(Pass& pass,
   }
   pass.poll_after(std::chrono::minutes{5});
   if (error.kind != ErrorKind::Forbidden) {
-    pass.problem("AutopilotRefused",
-                 fmt::format("The servers refused the Raft autopilot settings of "
-                             "spec.configuration.raft.autopilot: {}",
-                             error.message),
-                 true);
-  } else if (pass.workload.self_initialized) {
     pass.problem(
-        "AutopilotConfigJWTPrerequisitesMissing",
-        "The Raft autopilot settings could not be sent: the operator's login may not write "
-        "them. Give policy openbao-operator the capability update on "
-        "sys/storage/raft/autopilot/configuration.");
+        stalling("AutopilotRefused",
+                 "OpenBao refuses the Raft autopilot settings: " + excerpt(error.message, 180),
+                 {way::edit("spec.configuration.raft.autopilot")}));
+  } else if (pass.workload.self_initialized) {
+    pass.problem(degrading("AutopilotConfigJWTPrerequisitesMissing",
+                           "The operator cannot send the Raft autopilot settings, because its "
+                           "policy lacks update on sys/storage/raft/autopilot/configuration.",
+                           {way::create_login()}));
   } else {
-    const std::string why = fmt::format(
-        "the servers do not accept the token in Secret {}, which "
-        "was revoked or may not write them {}",
-        api::root_token_name(pass.cluster),
-        token_hint(pass));
+    const std::string why =
+        fmt::format("OpenBao refuses the token in Secret {}", api::root_token_name(pass.cluster));
     ask_to_send(pass, settings, hash, why);
   }
 }
@@ -155,9 +135,7 @@ async::Task<Next> step_autopilot(Pass& pass) {
     co_return Next::Continue;
   }
   if (no_login) {
-    const std::string why =
-        "the cluster was made without spec.selfInit.oidc, so that the operator has no login";
-    ask_to_send(pass, settings, hash, why);
+    ask_to_send(pass, settings, hash, "it has no login to OpenBao");
     co_return Next::Continue;
   }
   const Observation& seen = pass.observe();

@@ -3,6 +3,7 @@
 #include "../bootstrap/accept_loss.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "ask_gate.hpp"
 #include "decide_empty_volume.hpp"
 #include "decide_members.hpp"
@@ -12,7 +13,6 @@
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
@@ -49,10 +49,9 @@ bool awaits_its_turn(const Observation& seen, const PodView& pod) {
 }
 
 async::Task<void> repair_empty_volume(Pass& pass, std::string name, bool joins) {
-  const std::string unread = co_await read_peers(pass);
-  PeerRemoval removal{
-      unread.empty(), false, as_sentence("The operator cannot see Raft: " + unread)};
-  if (unread.empty() && servers::find_peer(pass.observe().peers, name) != nullptr) {
+  const auto read = co_await read_peers(pass);
+  PeerRemoval removal{read.ok(), false, read ? "" : read.error().message};
+  if (read && servers::find_peer(pass.observe().peers, name) != nullptr) {
     removal = co_await remove_peer(pass, name, "EmptyVolume");
     if (removal.gone) {
       pass.event(
@@ -73,14 +72,17 @@ async::Task<void> repair_empty_volume(Pass& pass, std::string name, bool joins) 
   if (removal.gone || !joins) {
     co_return;
   }
-  const Reason reason = unread.empty() && !removal.refused ? Reason("VoterWithoutData")
-                                                           : Reason("JoinWaitsForLeader");
+  const Reason reason =
+      read && !removal.refused ? Reason("VoterWithoutData") : Reason("JoinWaitsForLeader");
   if (removal.refused || pass.debounce(reason, name + reason, kTroublePatience, "EmptyVolume")) {
-    pass.problem(reason,
-                 fmt::format("The volume of {} is empty. The server joins by itself once its old "
-                             "entry has left Raft. {}",
-                             name,
-                             removal.why));
+    pass.problem(degrading(
+        reason,
+        fmt::format("{} lost its volume, and cannot join until its old entry has left Raft: {}",
+                    name,
+                    excerpt(removal.why, 170)),
+        !read ? ways_to_read_peers(read.error())
+              : Ways{removal.refused ? way::create_login() : way::bring_back({})},
+        {name}));
   }
   pass.poll_after(std::chrono::seconds{removal.refused ? 60 : 2});
 }

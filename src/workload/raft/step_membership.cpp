@@ -3,6 +3,7 @@
 #include "../health/active_server.hpp"
 #include "../seal/seal_refusal.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "ask_gate.hpp"
 #include "decide_membership.hpp"
 #include "read_peers.hpp"
@@ -44,33 +45,38 @@ async::Task<void> look_at_joins(Pass& pass) {
     }
     const auto waited = std::chrono::duration_cast<std::chrono::seconds>(now - *since);
     MembershipDecision decision = decide_join(pass.observe(), ordinal, waited);
-    std::string unknown;
+    Result<Done> read = Done{};
+    const std::string name = pass.observe().pod_name(ordinal);
     if (decision.kind == MembershipDecisionKind::ReadPeers) {
-      unknown = co_await read_peers(pass);
+      read = co_await read_peers(pass);
       decision = decide_join(pass.observe(), ordinal, waited);
     }
     if (decision.kind == MembershipDecisionKind::Wait) {
       pass.requeue_after(decision.again);
     } else if (decision.kind == MembershipDecisionKind::Report) {
-      pass.problem(decision.reason, decision.message);
+      pass.problem(degrading(decision.reason, decision.message, decision.ways, {name}));
     } else if (decision.kind == MembershipDecisionKind::ReadPeers) {
-      pass.problem("JoinWaitsForLeader",
-                   fmt::format("{} is empty and cannot join, and the operator cannot see whether "
-                               "it may replace the volume: {}.",
-                               pass.observe().pods.at(ordinal).name,
-                               unknown));
+      const Error why =
+          read ? make_error(ErrorKind::NoLeader, "the leader lists no server") : read.error();
+      pass.problem(degrading("JoinWaitsForLeader",
+                             fmt::format("{} cannot join with its volume, and the operator cannot "
+                                         "check whether it may replace that: {}",
+                                         name,
+                                         excerpt(why.message)),
+                             ways_to_read_peers(why),
+                             {name}));
       pass.poll_after(std::chrono::seconds{5});
     } else if (decision.kind == MembershipDecisionKind::ReplaceVolume) {
       const PodView pod = pass.observe().pods.at(ordinal);
       const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, pod);
       if (!gate.permit) {
-        pass.problem(
-            "VoterWithoutData",
-            fmt::format("{0} has no data, and cannot join with its volume. {1} If the other "
-                        "servers are Ready and this lasts, delete PersistentVolumeClaim "
-                        "data-{0} and pod {0}.",
-                        pod.name,
-                        gate.message));
+        pass.problem(degrading("VoterWithoutData",
+                               fmt::format("{} has no data, and needs a new volume to join. {}",
+                                           name,
+                                           excerpt(gate.message, 180)),
+                               {way::bring_back({}, "If other servers are away"),
+                                way::wipe(name, "If the other servers are Ready and this lasts")},
+                               {name}));
         pass.poll_after(std::chrono::seconds{5});
       } else if (co_await still_uninitialized(pass, pod)) {
         co_await replace_volume(pass, *gate.permit, std::move(decision));
@@ -153,15 +159,15 @@ async::Task<void> look_at_self_init(Pass& pass) {
   }
   if (decision.kind == MembershipDecisionKind::Settled) {
     if (history.failed_hash == hash) {
-      pass.problem("SelfInitFailed",
-                   "Self-initialization failed, and the operator tries it again on an empty "
-                   "volume. The server said: " +
-                       history.message,
-                   true);
+      pass.problem(stalling(
+          "SelfInitFailed",
+          "Self-initialization failed, and is tried again: " + excerpt(history.message, 170),
+          {way::edit("spec.selfInit")},
+          {seen.pod_name(0)}));
     }
     co_return;
   }
-  pass.problem(decision.reason, decision.message, true);
+  pass.problem(stalling(decision.reason, decision.message, decision.ways, {seen.pod_name(0)}));
   if (decision.kind == MembershipDecisionKind::Wait) {
     pass.requeue_after(decision.again);
     co_return;
@@ -197,7 +203,8 @@ async::Task<Next> step_membership(Pass& pass) {
     co_await look_at_self_init(pass);
   } else if (!pass.workload.initialized) {
     if (const auto advice = advice_for_refused_volume(pass.observe()); !advice.empty()) {
-      pass.problem("SelfInitFailed", advice, true);
+      const std::string first = pass.observe().pod_name(0);
+      pass.problem(stalling("SelfInitFailed", advice, ways_to_start_over(first), {first}));
     }
   }
   co_return Next::Continue;

@@ -6,6 +6,7 @@
 #include "../health/active_server.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "change_votes.hpp"
 #include "read_votes.hpp"
 
@@ -76,15 +77,17 @@ async::Task<Next> step_replication(Pass& pass) {
     }
   }
   if (pass.debounce(kNotFollowing, indexes, kTimeToMove)) {
-    pass.facts.votes.wrong = {
+    api::Problem problem = degrading(
         kNotFollowing,
-        fmt::format("These servers run, but receive no writes from the leader: {}. Check port 8201 "
-                    "between the pods, and the logs of these servers and of the leader. If bao "
-                    "operator raft list-peers lacks one, delete its PersistentVolumeClaim and pod.",
-                    fmt::join(names, ", ")),
-        true,
-        {}};
-    pass.problem(kNotFollowing, pass.facts.votes.wrong.message);
+        fmt::format("The leader's writes do not reach {}. Check port 8201 between the pods.",
+                    some_of(names)),
+        {way::repair(),
+         way::read_log(names.front()),
+         way::wipe(names.front(), "Only if bao operator raft list-peers does not list it")},
+        names);
+    pass.facts.votes.wrong = problem;
+    pass.facts.votes.wrong.needs_person = true;
+    pass.problem(std::move(problem));
   }
   co_return Next::Continue;
 }

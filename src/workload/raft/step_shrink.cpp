@@ -3,6 +3,7 @@
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "ask_gate.hpp"
 #include "decide_shrink.hpp"
 #include "following.hpp"
@@ -36,6 +37,34 @@ async::Task<void> label(Pass& pass, PodView pod, std::string component) {
   }
 }
 
+/// What ends a Wait. `read`: of the Raft configuration.
+api::Problem blocked_shrink(const Pass& pass,
+                            const ShrinkDecision& decision,
+                            const Result<Done>& read,
+                            const std::string& why) {
+  api::Problem problem =
+      degrading("ShrinkBlocked",
+                fmt::format("The cluster cannot shrink to spec.replicas {} yet: {}",
+                            pass.cluster.replicas(),
+                            excerpt(why, 200)),
+                {way::bring_back({})});
+  if (!read) {
+    problem.ways = ways_to_read_peers(read.error());
+  } else if (decision.replicas > 0) {
+    problem.ways = {
+        way::set("spec.replicas", decision.replicas, "Lower it again when the cluster is Ready")};
+    return problem;
+  } else if (!decision.awaited.empty()) {
+    problem.ways = {way::bring_back("pod/" + decision.awaited)};
+    problem.subjects = {decision.awaited};
+  }
+  if (const auto& set = pass.observe().stateful_set;
+      set && set->replicas > pass.cluster.replicas()) {
+    problem.ways.push_back(way::set("spec.replicas", set->replicas, "Or, to keep the servers"));
+  }
+  return problem;
+}
+
 async::Task<Next> leave_raft(Pass& pass, std::string name) {
   const async::TimePoint now = pass.services.clock.now();
   const auto left = pass.memory.raft.left_services.try_emplace(name, now).first->second;
@@ -47,8 +76,11 @@ async::Task<Next> leave_raft(Pass& pass, std::string name) {
   if (!removal.gone) {
     pass.poll_after(removal.refused ? std::chrono::seconds{60} : std::chrono::seconds{2});
     if (pass.debounce("ShrinkBlocked", name, kShrinkPatience)) {
-      pass.problem("ShrinkBlocked",
-                   fmt::format("{} is to be removed, and is still in Raft. {}", name, removal.why));
+      pass.problem(degrading(
+          "ShrinkBlocked",
+          fmt::format(
+              "The operator cannot remove {} from Raft: {}", name, excerpt(removal.why, 180)),
+          {removal.refused ? way::create_login() : way::bring_back({})}));
     }
     co_return Next::Continue;
   }
@@ -151,7 +183,8 @@ async::Task<Next> step_shrink(Pass& pass) {
   }
   co_await confirm_following(pass);
   pass.memory.raft.peers.clear();
-  std::string why = co_await read_peers(pass);
+  const auto read = co_await read_peers(pass);
+  std::string why = read ? std::string() : read.error().message;
   ShrinkDecision decision = decide_shrink(pass.observe());
   if (decision.kind == Kind::Wait) {
     why = decision.message;
@@ -161,10 +194,7 @@ async::Task<Next> step_shrink(Pass& pass) {
   if (waits) {
     pass.poll_after(std::chrono::seconds{1});
     if (pass.debounce("ShrinkBlocked", why, kShrinkPatience)) {
-      pass.problem(
-          "ShrinkBlocked",
-          fmt::format(
-              "spec.replicas is {}, and more servers run: {}", pass.cluster.replicas(), why));
+      pass.problem(blocked_shrink(pass, decision, read, why));
     }
   } else if (decision.kind == Kind::Settled) {
     pass.memory.timers.reset("ShrinkBlocked");

@@ -12,6 +12,7 @@
 #include "../login/shared_login.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "change_votes.hpp"
 #include "read_peers.hpp"
 #include "read_votes.hpp"
@@ -196,23 +197,23 @@ void report_wrong_votes(Pass& pass) {
                     "Votes");
   if (lasts) {
     for (const std::string& name : memory.outsiders) {
-      pass.problem(
-          kNotInCluster,
-          fmt::format("{0} runs, but it was removed from Raft, so it has old "
-                      "data. Delete PersistentVolumeClaim data-{0} and pod {0}: the server "
-                      "comes back empty and joins again.",
-                      name));
+      pass.problem(degrading(kNotInCluster,
+                             fmt::format("Raft no longer lists {}, so its data is old. It needs an "
+                                         "empty volume to join again.",
+                                         name),
+                             {way::wipe(name, "The other servers have all data")},
+                             {name}));
     }
   } else if (!memory.was_read) {
     pass.problems.unknown(kNotInCluster);
   }
   if (problem.needs_person || (lasts && !only_outsiders)) {
-    const std::string doubt =
-        memory.unreadable.empty()
-            ? ""
-            : "The operator cannot read the votes any more, and reports this until it has a login "
-              "again. ";
-    pass.problem(problem.reason, doubt + problem.message, problem.needs_person);
+    api::Problem told = problem;
+    if (!memory.unreadable.empty()) {
+      told.message = "The votes in Raft were wrong, and the operator cannot read them any more.";
+      told.ways = {way::create_login("To let the operator read and change the votes")};
+    }
+    pass.problem(std::move(told));
   }
 }
 

@@ -3,10 +3,9 @@
 #include "../health/decide_trouble.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../storage/decide_storage.hpp"
+#include "../ways.hpp"
 
-#include "baokeeper/api/volumes/by_hand.hpp"
 #include "baokeeper/base/duration.hpp"
-#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/judge.hpp"
 #include "baokeeper/servers/read.hpp"
@@ -147,7 +146,7 @@ std::optional<ReadReplicaStep> restart_next(const ReadReplicas& seen, int runnin
     return std::nullopt;
   }
   if (!seen.pods_get.in_place) {
-    return waiting("The read replicas get another template.");
+    return waiting("The read replicas get new settings.");
   }
   for (int ordinal = 0; ordinal < running && next->ready; ++ordinal) {
     const auto other = seen.pods.find(ordinal);
@@ -158,7 +157,7 @@ std::optional<ReadReplicaStep> restart_next(const ReadReplicas& seen, int runnin
   }
   return ReadReplicaStep{ReadKind::Restart,
                          next->ordinal,
-                         fmt::format("{} restarts with the changed template.", next->name),
+                         fmt::format("{} restarts with the new settings.", next->name),
                          next->ready};
 }
 
@@ -188,24 +187,24 @@ ReadReplicaStep decide_growth(const ReadReplicas& seen, int running) {
                      : waiting("They start when a server leads.");
 }
 
-std::string why_it_does_not_run(const ReadReplicas& seen,
-                                const PodView& pod,
-                                const Reason& reason) {
-  const auto claim = seen.claims.find(pod.ordinal);
-  std::string volume = volume_awaited(
-      pod, claim == seen.claims.end() ? nullptr : &claim->second, "spec.readReplicas.storage");
-  if (!volume.empty()) {
-    return volume;
+api::Problem why_it_does_not_run(const ReadReplicas& seen, PodView pod, const Reason& reason) {
+  if (auto volume = volume_awaited(pod, seen, "spec.readReplicas.storage")) {
+    return std::move(*volume);
+  }
+  if (reason == "ImagePullBackOff") {
+    pod.waiting_message.clear();  // a registry has other words at every try
+  }
+  api::Problem problem = pod_problem(pod, reason);
+  for (api::WayOut& out : problem.ways) {
+    if (out.subject.starts_with("spec.resources") || out.subject == "spec.scheduling") {
+      out = way::edit("spec.readReplicas", "If it has settings of its own, or else " + out.subject);
+    }
   }
   if (reason == "Unschedulable" && pod.waiting_message.find("affinity") != std::string::npos) {
-    return fmt::format(
-        "{0} If its volume's node or zone is gone for good, give it an empty volume: {1}",
-        as_sentence(pod_trouble_message(pod, reason)),
-        api::deletion_command(pod.ns, "pvc/data-" + pod.name, "pod/" + pod.name));
+    problem.ways.push_back(
+        way::wipe(pod.name, "If the node or zone of its volume is gone for good"));
   }
-  // A registry has other words at every try.
-  return reason == "ImagePullBackOff" ? pod_trouble_start(pod, reason)
-                                      : pod_trouble_message(pod, reason);
+  return problem;
 }
 
 }  // namespace
@@ -273,17 +272,17 @@ bool one_serves(const ReadReplicas& seen, const ReadReplicaStep& step) {
 
 std::vector<api::Problem> read_replica_problems(const ReadReplicas& seen) {
   std::vector<api::Problem> found;
-  const auto blocked = [&found](std::string message) {
-    found.push_back({"ReadReplicasBlocked", std::move(message), true});
+  const auto blocked = [&found](std::string message, api::WayOut out) {
+    found.push_back(stalling("ReadReplicasBlocked", std::move(message), {std::move(out)}));
   };
   const int running = running_replicas(seen);
   if (running < seen.wanted && seen.claims.contains(running) && !seen.claims.at(running).deleting &&
       (!seen.peers.empty() || seen.without_peers) && !may_remove(seen, running)) {
-    blocked(
-        fmt::format("PersistentVolumeClaim {} was made for an earlier cluster of this name, "
-                    "and may hold its data. Delete it if you do not need that; then the read "
-                    "replica starts on an empty volume.",
-                    seen.claims.at(running).name));
+    const std::string& claim = seen.claims.at(running).name;
+    blocked(fmt::format("A read replica cannot start, because PVC {} is from an earlier cluster of "
+                        "this name and may hold its data.",
+                        claim),
+            way::remove("pvc/" + claim, "If you do not need that data"));
   }
   const auto mended = mend(seen, running);
   for (const auto& [ordinal, pod] : seen.pods) {
@@ -291,30 +290,28 @@ std::vector<api::Problem> read_replica_problems(const ReadReplicas& seen) {
       continue;
     }
     const ServerView* server = answer_of(seen, ordinal);
-    std::string message;
+    api::Problem problem;
     if (const Reason reason = pod_trouble(pod, seen.now); !reason.empty()) {
-      message = why_it_does_not_run(seen, pod, reason);
+      problem = why_it_does_not_run(seen, pod, reason);
     } else if (is_outsider(seen, ordinal) && seen.leader && !has_our_data(seen, ordinal)) {
-      blocked(
-          fmt::format("Read replica {0} answers with the data of another cluster. If you do "
-                      "not need that data, delete PersistentVolumeClaim data-{0} and pod {0}; "
-                      "then the server joins with an empty volume.",
-                      pod.name));
+      blocked(fmt::format("Read replica {} answers with the data of another cluster.", pod.name),
+              way::wipe(pod.name, "If you do not need that data"));
     } else if (server != nullptr && had_time(seen, pod) && !server->initialized) {
-      message = fmt::format(
-          "{0} does not reach the leader. Check the network between the pods "
-          "(ports 8200 and 8201), DNS and the logs of {0}.",
+      problem.message = fmt::format(
+          "{} cannot reach the leader to join it. Check DNS, and ports 8200 and 8201 between the "
+          "pods.",
           pod.name);
+      problem.ways = {way::repair(), way::read_log(pod.name)};
     } else if (server != nullptr && had_time(seen, pod) && server->sealed) {
-      message = fmt::format(
-          "{0} stays sealed; kubectl logs {0} says why. To give it an empty "
-          "volume, delete PersistentVolumeClaim data-{0} and pod {0}.",
-          pod.name);
+      problem.message = fmt::format("Read replica {} stays sealed.", pod.name);
+      problem.ways = {way::read_log(pod.name),
+                      way::wipe(pod.name, "To let it join again with an empty volume")};
     }
     const bool told =
         std::ranges::count(found, Reason("ReadReplicaNotReady"), &api::Problem::reason) > 0;
-    if (!message.empty() && !told) {  // as a rule the others have the same trouble
-      found.push_back({"ReadReplicaNotReady", std::move(message)});
+    if (!problem.message.empty() && !told) {  // as a rule the others have the same trouble
+      found.push_back(degrading(
+          "ReadReplicaNotReady", std::move(problem.message), std::move(problem.ways), {pod.name}));
     }
   }
   return found;

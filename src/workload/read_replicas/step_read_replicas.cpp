@@ -50,10 +50,12 @@ async::Task<std::map<int, ServerView>> ask_replicas(Pass& pass, std::map<int, Po
 /// After the servers have answered: one that was unsealed then, and is not listed now, is out.
 async::Task<void> learn_peers(Pass& pass, ReadReplicas& seen) {
   pass.memory.raft.peers.clear();
-  const std::string unknown = seen.leader ? co_await read_peers(pass) : std::string();
+  Result<Done> read = Done{};
+  if (seen.leader) {
+    read = co_await read_peers(pass);
+  }
   seen.peers = std::exchange(pass.memory.raft.peers, {});
-  seen.without_peers =
-      pass.timed_out("ReadReplicaPeers", unknown.empty() ? "" : "unread", kTroublePatience);
+  seen.without_peers = pass.timed_out("ReadReplicaPeers", read ? "" : "unread", kTroublePatience);
   ReadReplicaMemory& memory = pass.memory.read_replicas;
   if (seen.peers.empty() && !seen.without_peers) {
     memory.in_doubt = true;
@@ -210,7 +212,7 @@ async::Task<Next> step_read_replicas(Pass& pass) {
   pass.facts.read_replicas.work = work_of(seen, step);
   for (api::Problem& problem : read_replica_problems(seen)) {
     memory.in_doubt = memory.in_doubt || problem.needs_person;  // or it would be forgotten
-    pass.problem(std::move(problem.reason), std::move(problem.message), problem.needs_person);
+    pass.problem(std::move(problem));
   }
   const bool is_awaited = step.needs_peers && step.kind == ReadKind::None;
   memory.in_doubt = memory.in_doubt || is_awaited;

@@ -5,7 +5,6 @@
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/standby.hpp"
-#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
@@ -21,29 +20,38 @@ std::string subject_of(const PodView& pod) {
   return pod.failed ? pod.name : fmt::format("{} {} {}", pod.name, pod.image, pod.waiting_image);
 }
 
-/// The sentence of a pod's trouble. A registry's answer differs with every try (ports, wording),
-/// and says the same: the first one stays.
-std::string trouble_message(const Pass& pass,
-                            const ServerSet& set,
-                            const PodView& pod,
-                            const Reason& reason) {
-  const auto claim = set.claims.find(pod.ordinal);
-  if (std::string volume =
-          volume_awaited(pod, claim == set.claims.end() ? nullptr : &claim->second);
-      !volume.empty()) {
-    return volume;
+api::Problem problem_of(const Pass& pass,
+                        const ServerSet& set,
+                        const PodView& pod,
+                        const Reason& reason) {
+  if (auto volume = volume_awaited(pod, set)) {
+    return std::move(*volume);
   }
   // The leader of servers that move in, or of a standby, is not one of ours.
   const bool is_led = pass.facts.active.size() == 1 || api::awaits_move(pass.cluster) ||
                       api::has_no_votes(pass.cluster);
   const bool is_new = !pass.workload.initialized && !pass.observe().lived_before;
+  const auto claim = set.claims.find(pod.ordinal);
   if (reason == "Unschedulable" && claim != set.claims.end() && claim->second.bound &&
       (is_led || is_new)) {
-    return unschedulable_message(pod, claim->second, pass.cluster, set);
+    return unschedulable_problem(pod, claim->second, pass.cluster, set);
   }
-  const api::Problem* before = pass.problems.reported(reason, subject_of(pod));
-  return reason == "ImagePullBackOff" && before != nullptr ? before->message
-                                                           : pod_trouble_message(pod, reason);
+  api::Problem problem = pod_problem(pod, reason);
+  if (reason != "ImagePullBackOff") {
+    return problem;
+  }
+  // A registry's answer differs with every try (ports, wording), and says the same: the first one
+  // stays.
+  if (const api::Problem* before = pass.problems.reported(reason, subject_of(pod))) {
+    problem.message = before->message;
+  }
+  for (const auto& [ordinal, other] : set.pods) {
+    if (ordinal > pod.ordinal && other.waiting_reason == reason &&
+        other.waiting_image == pod.waiting_image) {
+      problem.subjects.push_back(other.name);
+    }
+  }
+  return problem;
 }
 
 /// A Green server that has run and now finds no node holds up the run, which cannot mend that.
@@ -55,11 +63,10 @@ void note_unschedulable_green(Pass& pass, const Observation& seen) {
   }
   for (const auto& [ordinal, pod] : seen.green.pods) {
     if (pod_trouble(pod, seen.now) == "Unschedulable") {
-      const std::string message =
-          fmt::format("{} Uncordon or add a node that can mount its volume.{}",
-                      as_sentence(pod_trouble_message(pod, "Unschedulable")),
-                      rollback_advice(seen));
-      pass.problems.found({"Unschedulable", message, false, subject_of(pod)});
+      api::Problem problem = pod_problem(pod, "Unschedulable");
+      problem.subject = subject_of(pod);
+      problem.ways = joined(std::move(problem.ways), rollback_ways(seen));
+      pass.problem(std::move(problem));
     } else if (servers::waits_for_node(pod)) {
       pass.requeue_after(kSchedulingPatience);
     }
@@ -85,8 +92,9 @@ void note_pod_trouble(Pass& pass, const Observation& seen) {
       continue;  // one pod is enough to say it
     }
     if (!reason.empty()) {
-      pass.problems.found(
-          {reason, trouble_message(pass, serving, pod, reason), false, subject_of(pod)});
+      api::Problem problem = problem_of(pass, serving, pod, reason);
+      problem.subject = subject_of(pod);
+      pass.problem(std::move(problem));
       continue;
     }
     if (pod.deleting) {

@@ -1,6 +1,7 @@
 #include "own_restore.hpp"
 
 #include "../read_again.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/resources/restore_from.hpp"
 
@@ -54,9 +55,8 @@ void tell_restored(Pass& pass) {
   if (from && from->peer) {
     const ClusterKey& other = *from->peer == pass.cluster.key ? from->former : *from->peer;
     other_site = fmt::format(
-        " If the other site, {0}, still has its volumes, it may have newer data. To go on from "
-        "that "
-        "instead, in its Kubernetes cluster: kubectl baokeeper recover {0} -n {1}",
+        " The other site, {0}, may have newer data on its volumes. To go on from that, run there: "
+        "kubectl baokeeper recover {0} -n {1}",
         other.name,
         other.namespace_);
   }
@@ -69,14 +69,14 @@ void tell_restored(Pass& pass) {
 }
 
 void note_field_removed(Pass& pass) {
-  pass.problem(
+  pass.problem(stalling(
       "RestoreFromRemoved",
-      fmt::format("spec.restoreFrom was removed before the data had arrived, and the "
-                  "operator does not open an empty cluster to clients in its place. Put "
-                  "the field back. For an empty cluster, delete OpenBaoCluster {0} and its "
-                  "PersistentVolumeClaims (data-{0}-0 and so on), and apply it again.",
-                  pass.cluster.key.name),
-      true);
+      "spec.restoreFrom was removed before the data had arrived, and the operator opens no empty "
+      "cluster in its place. Put the field back.",
+      {way::edit("spec.restoreFrom"),
+       way::repair(
+           {},
+           "For an empty cluster, delete the OpenBaoCluster and its PVCs, and apply it again")}));
 }
 
 }  // namespace baokeeper::workload

@@ -12,6 +12,7 @@
 #include "../secrets.hpp"
 #include "../steps.hpp"
 #include "../storage/data_claims.hpp"
+#include "../ways.hpp"
 #include "own_restore.hpp"
 
 #include "baokeeper/api/labels.hpp"
@@ -57,18 +58,19 @@ async::Task<std::optional<Sensitive<std::string>>> former_seal_key(Pass& pass) {
   if (read.state == SecretRead::State::Failed) {
     co_return std::nullopt;
   }
-  pass.problem(
+  pass.problem(stalling(
       "RestoreFromKeyMissing",
-      fmt::format("spec.restoreFrom needs the former cluster's seal key, and Secret {0} {1}. Apply "
-                  "the recovery kit, or create it from a file: kubectl -n {2} create secret "
-                  "generic {0} --from-file=key && kubectl -n {2} label secret {0} {3}={4}",
-                  name,
-                  read.state == SecretRead::State::Missing ? "does not exist"
-                                                           : "lacks this cluster's label",
-                  pass.cluster.key.namespace_,
-                  api::kClusterLabel,
-                  pass.cluster.key.name),
-      true);
+      fmt::format(
+          "spec.restoreFrom needs the former cluster's unseal key, but Secret {0} {1}. Apply "
+          "the recovery kit, or run: kubectl -n {2} create secret "
+          "generic {0} --from-file=key && kubectl -n {2} label secret {0} {3}={4}",
+          name,
+          read.state == SecretRead::State::Missing ? "does not exist"
+                                                   : "lacks this cluster's label",
+          pass.cluster.key.namespace_,
+          api::kClusterLabel,
+          pass.cluster.key.name),
+      {way::repair()}));
   pass.requeue_after(kAwaitKey);
   co_return std::nullopt;
 }
@@ -136,11 +138,10 @@ async::Task<bool> discard_volume(Pass& pass) {
       record ? !kube::flag_at(record->status, {"initialized"})
              : pass.cluster.has_uid(kube::annotation_of(*claim, api::kOwnerUidAnnotation));
   if (!unused) {
-    pass.problem("VolumesOfAnotherLife",
-                 fmt::format("spec.restoreFrom has to start over, and PersistentVolumeClaim {} may "
-                             "hold data. Delete it if that data is not needed.",
-                             ref.key.name),
-                 true);
+    pass.problem(stalling(
+        "VolumesOfAnotherLife",
+        fmt::format("spec.restoreFrom has to start over, but PVC {} may hold data.", ref.key.name),
+        {way::remove("pvc/" + ref.key.name, "Only if that data is not needed")}));
     co_return false;
   }
   const std::string name = ref.key.name;

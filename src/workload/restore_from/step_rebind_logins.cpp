@@ -13,6 +13,7 @@
 #include "../objects/live_set.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/backup.hpp"
 #include "baokeeper/api/names.hpp"
@@ -167,14 +168,11 @@ void note_no_way_in(Pass& pass, const Error& error) {
     pass.poll_after(std::chrono::seconds{1});
     return;
   }
-  pass.problem(kLoginMissing,
-               fmt::format("The cluster serves the restored data, but there are no backups and no "
-                           "upgrades, because the logins of the operator and its Jobs could not be "
-                           "rebound: {}. Run kubectl baokeeper create-login {} with an "
-                           "administrator's token of the former cluster in BAO_TOKEN.",
-                           error.message,
-                           pass.cluster.key.name),
-               true);
+  pass.problem(
+      stalling(kLoginMissing,
+               "The restored data has no login for the operator, so backups and upgrades fail: " +
+                   excerpt(error.message, 170),
+               {way::create_login("With the token of an administrator of the former cluster")}));
   pass.poll_after(std::chrono::minutes{1});
 }
 

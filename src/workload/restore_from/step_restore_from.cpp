@@ -12,12 +12,12 @@
 #include "../health/active_server.hpp"
 #include "../return/data_record.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "own_restore.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/restore_from/snapshot_key.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/resources/restore_from.hpp"
 
 #include <fmt/format.h>
@@ -48,65 +48,83 @@ bool is_on_volume(const Pass& pass) {
          status::parse_workload_status(record->status).restore_from == pass.workload.restore_from;
 }
 
-std::string way_out(const Pass& pass, const api::Restore& restore) {
-  if (restore.status.failure_reason == "SnapshotTooNew") {
-    return restore.status.message + " This cluster is empty, so set spec.version to that version.";
-  }
-  // The Job's own words advise against spec.force, which this restore does not have.
-  if (restore.status.failure_reason != "SealMismatch") {
-    return restore.status.message;
-  }
+api::Problem seal_mismatch(const Pass& pass, const api::Restore& restore) {
   const auto named = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
   const std::string secret =
       named.empty() ? api::unseal_key_name(pass.cluster) : std::string(named);
-  if (const std::string& key_id = restore.status.missing_seal_key_id; !key_id.empty()) {
-    const std::string& readable = restore.status.readable_snapshot_key;
-    return fmt::format(
-        "Snapshot {0} needs another seal key: {1}. The key in Secret {2} is named {3}. If {1} is "
-        "an earlier key, the kit has it in Secret {7}: see {4}. Otherwise take Secret {2} from a "
-        "newer recovery kit. {6} {5}",
-        restore.status.snapshot_key,
-        key_id,
-        secret,
-        api::current_key_id(pass.cluster),
-        manual_page("docs/operations/seals.md#older-snapshots"),
-        readable.empty() ? "No snapshot of that data is known to open. Those from before "
-                           "the rotation may still: choose one with spec.restoreFrom.snapshot, "
-                           "from kubectl baokeeper backups."
-                         : "Only if that key is lost, give up what was written since the newest "
-                           "snapshot that opens: "
-                           "set spec.restoreFrom.snapshot to " +
-                               readable,
-        api::kEarlierSealAdvice,
-        api::former_keys_name(pass.cluster.key.name));
+  const std::string& key_id = restore.status.missing_seal_key_id;
+  if (key_id.empty()) {
+    const bool is_static = api::has_static_seal(pass.cluster);
+    return stalling(
+        kRestoreFromFailed,
+        "The snapshot of spec.restoreFrom needs another seal key. " +
+            (is_static
+                 ? fmt::format(
+                       "Replace Secret {} with the one from the former cluster's recovery kit.",
+                       secret)
+                 : "Set spec.unseal to the seal and the key that the former cluster had."),
+        {is_static ? way::repair("secret/" + secret) : way::edit("spec.unseal")});
   }
-  return fmt::format(
-      "Snapshot {} needs another seal key. {}",
-      pass.workload.restore_from.snapshot_key,
-      api::has_static_seal(pass.cluster)
-          ? fmt::format("Replace Secret {} with the one from the former cluster's recovery kit.",
-                        secret)
-          : "Set spec.unseal to the seal and the key that the former cluster had.");
+  Ways ways{
+      way::repair("secret/" + secret,
+                  "If the snapshot's key is newer, take this Secret from a newer recovery kit"),
+      way::repair({},
+                  fmt::format("If it is an earlier key, take it from Secret {} of the kit",
+                              api::former_keys_name(pass.cluster.key.name))),
+      way::edit("spec.unseal", "If the snapshot is from before a seal change, to name that seal")};
+  if (const std::string& readable = restore.status.readable_snapshot_key; !readable.empty()) {
+    ways.push_back(
+        way::set("spec.restoreFrom.snapshot",
+                 readable.c_str(),
+                 "Only if that key is lost, to give up what was written since this snapshot"));
+  } else {
+    ways.push_back({.action = api::Remedy::ListBackups,
+                    .when = "Only if that key is lost, to choose an older snapshot for "
+                            "spec.restoreFrom.snapshot"});
+  }
+  return stalling(
+      kRestoreFromFailed,
+      fmt::format("The snapshot of spec.restoreFrom needs the seal key {}, but Secret {} holds {}.",
+                  key_id,
+                  secret,
+                  api::current_key_id(pass.cluster)),
+      std::move(ways));
 }
 
 void note_failure(Pass& pass, const api::Restore& restore) {
-  pass.problem(kRestoreFromFailed,
-               fmt::format("The snapshot of spec.restoreFrom was not restored, so the cluster "
-                           "serves nobody. The operator tries again after an edit, and every two "
-                           "minutes. {}",
-                           way_out(pass, restore)),
-               true);
+  // The Job's own words advise against spec.force, which this restore does not have.
+  if (restore.status.failure_reason == "SealMismatch") {
+    pass.problem(seal_mismatch(pass, restore));
+    return;
+  }
+  Ways ways{
+      way::repair("openbaorestore/" + restore.key.name,
+                  "The operator tries again every two minutes"),
+      way::edit("spec.restoreFrom", "If it has to name another snapshot, or lacks a setting")};
+  if (restore.status.failure_reason == "SnapshotTooNew") {
+    ways = {way::edit("spec.version", "To the version of the snapshot")};
+  }
+  // Its first sentences say what is wrong. The others are about a restore into a cluster with data.
+  constexpr std::size_t kLongest = 230;
+  std::string_view words = restore.status.message;
+  if (words.size() > kLongest) {
+    words = words.substr(0, words.rfind(". ", kLongest - 1));
+  }
+  pass.problem(stalling(kRestoreFromFailed,
+                        "spec.restoreFrom has failed. " + excerpt(words, kLongest),
+                        std::move(ways)));
 }
 
 async::Task<void> create_restore(Pass& pass, api::RestoreFrom from) {
   resources::Desired desired =
       resources::restore_of_former(pass.cluster, from, pass.workload.restore_from.origin);
   if (pass.services.store.find(desired.ref.resource, desired.ref.key) != nullptr) {
-    pass.problem(kRestoreFromFailed,
-                 fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which is of "
-                             "another cluster. Delete it.",
-                             desired.ref.key.name),
-                 true);
+    pass.problem(stalling(
+        kRestoreFromFailed,
+        fmt::format("spec.restoreFrom needs the name of OpenBaoRestore {}, which belongs to "
+                    "another cluster.",
+                    desired.ref.key.name),
+        {way::remove("openbaorestore/" + desired.ref.key.name, "Once that restore has ended")}));
     co_return;
   }
   const auto made = co_await pass.create(desired.ref, std::move(desired.body));
@@ -210,11 +228,10 @@ async::Task<Next> step_restore_from(Pass& pass) {
     pass.problems.unchanged(kRestoreFromFailed);
     pass.poll_after(kAwaitLeader);
   } else if (state.snapshot_key.empty()) {
-    pass.problem(kRestoreFromFailed,
-                 fmt::format("Server {0} has data that spec.restoreFrom did not bring. To start "
-                             "over, delete PersistentVolumeClaim data-{0} and pod {0}.",
-                             api::pod_name(pass.cluster, 0)),
-                 true);
+    const std::string first = api::pod_name(pass.cluster, 0);
+    pass.problem(stalling(kRestoreFromFailed,
+                          fmt::format("{} has data that spec.restoreFrom did not bring.", first),
+                          {way::wipe(first, "Only if that data is not needed, to start over")}));
     pass.poll_after(kAwaitCorrection);
   } else if (state.stage == api::kStageEmpty) {
     co_await accept_data(pass);

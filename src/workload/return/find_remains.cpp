@@ -3,6 +3,7 @@
 #include "../objects/live_set.hpp"
 #include "../secrets.hpp"
 #include "../storage/data_claims.hpp"
+#include "../ways.hpp"
 #include "former_life.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
@@ -245,10 +246,9 @@ async::Task<bool> awaits_restored_objects(Pass& pass, std::vector<kube::Object> 
     co_return false;
   }
   pass.facts.progress = fmt::format(
-      "Velero restored this cluster, and the operator waits up to 5 minutes for the rest: {}. To "
-      "go "
-      "on without them now, remove the label {} from the OpenBaoCluster.",
-      what,
+      "Velero restored this cluster, and the operator waits up to 5 minutes for {}. To go on now, "
+      "remove the label {} from the OpenBaoCluster.",
+      some_of(missing),
       kVeleroRestoreLabel);
   pass.poll_after(std::chrono::seconds{2});  // no watch reports Secrets
   co_return true;

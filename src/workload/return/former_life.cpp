@@ -1,5 +1,7 @@
 #include "former_life.hpp"
 
+#include "../ways.hpp"
+
 #include "baokeeper/api/names.hpp"
 
 #include <fmt/format.h>
@@ -31,14 +33,13 @@ std::string obstacle(const api::Cluster& cluster, const std::set<std::string>& r
   }
   const std::string& newest = *revisions.rbegin();
   return fmt::format(
-      "An earlier cluster of this name was upgraded blue-green and left volumes ({1} and so on). "
-      "The operator does not know which have the newest data, so it starts nothing. If data-{2}-0 "
-      "has it, go on with it: kubectl -n {3} patch openbaocluster {0} --subresource=status "
+      "An earlier cluster was upgraded blue-green and left volumes ({1}), and the operator cannot "
+      "tell which are the newest. Delete those that you do not need. "
+      "To go on with data-{2}-0: kubectl -n {3} patch openbaocluster {0} --subresource=status "
       "--type=merge -p "
-      "'{{\"status\":{{\"blueGreen\":{{\"phase\":\"Idle\",\"blueRevision\":\"{4}\"}}}}}}'. If you "
-      "need none of them, delete those PersistentVolumeClaims.",
+      "'{{\"status\":{{\"blueGreen\":{{\"phase\":\"Idle\",\"blueRevision\":\"{4}\"}}}}}}'",
       cluster.key.name,
-      fmt::join(volumes, ", "),
+      some_of(volumes),
       api::stateful_set_name(cluster, newest),
       cluster.key.namespace_,
       newest);

@@ -39,24 +39,14 @@ bool may_have_old_names(const Observation& seen) {
 
 std::string old_names_message(const Observation& seen) {
   const std::string domain = old_domain(seen);
-  const std::string why =
-      domain.empty()
-          ? fmt::format(
-                "All servers run, but none can be elected. That happens when their volumes "
-                "were copied from another namespace: Raft still calls the servers by their "
-                "names there. If they were not, look at the network between the pods (port "
-                "{}).",
-                api::kClusterPort)
-          : fmt::format(
-                "All servers run, but none can be elected: their volumes were copied from "
-                "another namespace, and Raft still calls the servers by their names there "
-                "(POD.{}).",
-                domain);
-  return fmt::format(
-      "{} To go on with new names, which loses nothing: kubectl baokeeper recover {} -n {}",
-      why,
-      seen.cluster.key.name,
-      seen.cluster.key.namespace_);
+  return domain.empty() ? fmt::format(
+                              "No server can be elected. Either their volumes were copied from "
+                              "another namespace, or port {} between the pods is blocked.",
+                              api::kClusterPort)
+                        : fmt::format(
+                              "No server can be elected, because their volumes were copied and "
+                              "Raft still uses their old names in {}.",
+                              domain);
 }
 
 }  // namespace baokeeper::workload

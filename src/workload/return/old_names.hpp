@@ -13,7 +13,7 @@ namespace baokeeper::workload {
 /// for another OpenBaoCluster and say nothing. REQUIRES: nobody leads.
 bool may_have_old_names(const Observation& seen);
 
-/// The sentence for a condition, with the command that gives Raft the names of today.
+/// The sentence for a condition.
 std::string old_names_message(const Observation& seen);
 
 }  // namespace baokeeper::workload

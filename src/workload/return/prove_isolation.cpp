@@ -1,5 +1,7 @@
 #include "prove_isolation.hpp"
 
+#include "../ways.hpp"
+
 #include "baokeeper/api/backup/restore_copy.hpp"
 #include "baokeeper/kube/list_whole.hpp"
 #include "baokeeper/resources/isolation.hpp"
@@ -19,17 +21,16 @@ constexpr Reason kCopyNotIsolated = "CopyNotIsolated";
 constexpr std::chrono::minutes kTimeForProof{5};
 
 void report_not_isolated(Pass& pass, const std::string& original, const std::string& why) {
-  pass.problem(kCopyNotIsolated,
-               fmt::format("The volumes are a copy of {0}. No server starts, because it could drop "
-                           "database users and change passwords that the original uses. {1} To "
-                           "accept that risk, or if the original is off for good: kubectl -n {2} "
-                           "annotate --overwrite openbaocluster {3} {4}={2}",
+  pass.problem(
+      stalling(kCopyNotIsolated,
+               fmt::format("No server starts, because this copy of {} could change the original's "
+                           "database passwords. {}",
                            original,
-                           why,
-                           pass.cluster.key.namespace_,
-                           pass.cluster.key.name,
-                           api::kAcceptCopyRiskAnnotation),
-               true);
+                           why),
+               {way::repair(),
+                way::annotate(api::kAcceptCopyRiskAnnotation,
+                              pass.cluster.key.namespace_,
+                              "Only if the original is off for good, or you accept that risk")}));
 }
 
 kube::Object stored_proof_pod(const Pass& pass, const std::string& name) {
@@ -52,9 +53,7 @@ async::Task<void> create_proof_objects(Pass& pass, std::string original, std::st
       pass.services.store.write_through(desired.ref.resource, made.value(), 0);
     } else if (made.is(ErrorKind::Forbidden) || made.is(ErrorKind::Invalid)) {
       report_not_isolated(
-          pass,
-          original,
-          fmt::format("The isolation check was refused: {}.", made.error().message));
+          pass, original, "The isolation check was refused: " + excerpt(made.error().message));
       co_return;
     } else if (!made.is(ErrorKind::AlreadyExists)) {
       pass.failed(made.error(), "The isolation check could not be started");
@@ -79,12 +78,13 @@ async::Task<std::optional<std::string>> policies_that_let_out(Pass& pass) {
 
 async::Task<bool> prove_isolation(Pass& pass, std::string original) {
   if (const auto field = api::field_with_new_peers(pass.cluster); !field.empty()) {
-    pass.problem(kCopyNotIsolated,
-                 fmt::format("The volumes are a copy of {}. No server starts, because it would act "
-                             "on the servers that {} names. Remove that field.",
-                             original,
-                             field),
-                 true);
+    pass.problem(stalling(
+        kCopyNotIsolated,
+        fmt::format(
+            "No server starts, because this copy of {} would act on the servers that {} names.",
+            original,
+            field),
+        {way::set(std::string(field), nullptr)}));
     co_return false;
   }
   if (pass.cluster.annotation(api::kAcceptCopyRiskAnnotation) == pass.cluster.key.namespace_) {

@@ -6,6 +6,7 @@
 #include "../raft/decide_empty_volume.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../storage/data_claims.hpp"
+#include "../ways.hpp"
 #include "copied_volumes.hpp"
 #include "find_remains.hpp"
 
@@ -184,30 +185,25 @@ void await_leader(Pass& pass) {
           kNoLeaderAfterReturn, unexplained || may_go_back ? "no leader" : "", kTroublePatience)) {
     return;
   }
-  std::string other_ways =
-      returning->earlier_version.empty()
-          ? std::string()
-          : fmt::format(
-                " The upgrade from {0} was not finished: set spec.version to {0} to try "
-                "that version again.",
-                returning->earlier_version);
+  Ways ways;
+  if (!returning->earlier_version.empty()) {
+    ways.push_back(way::set("spec.version",
+                            returning->earlier_version.c_str(),
+                            "To go back to the version before the unfinished upgrade"));
+  }
   if (std::ranges::any_of(pass.observe().pods,
                           [](const auto& one) { return one.second.waits_for_name; })) {
-    other_ways += fmt::format(
-        " If too many voters have an empty volume, go on from one that is left: kubectl baokeeper "
-        "recover {} -n {}.",
-        pass.cluster.key.name,
-        pass.cluster.key.namespace_);
+    ways.push_back(
+        way::recover("If too many voters have an empty volume, to go on from one that is left"));
   }
+  ways.push_back(way::edit("spec.version", "If a later version has led on this data"));
+  ways.push_back(way::read_log(pass.observe().pod_name(0)));
   pass.facts.leaderless = true;
-  pass.problem(kNoLeaderAfterReturn,
-               fmt::format("The servers have version {} on the volumes of an earlier cluster, and "
-                           "none of them leads. If a later version has led on that data, set "
-                           "spec.version to it: the servers then restart with it.{} Otherwise look "
-                           "at their logs, and at the network between the pods (port 8201).",
-                           release->version,
-                           other_ways),
-               true);
+  pass.problem(stalling(kNoLeaderAfterReturn,
+                        fmt::format("No server leads with version {} on the volumes of an earlier "
+                                    "cluster. Check spec.version, and port 8201 between the pods.",
+                                    release->version),
+                        std::move(ways)));
 }
 
 async::Task<bool> end_return(Pass& pass) {

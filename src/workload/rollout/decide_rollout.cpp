@@ -114,7 +114,7 @@ std::optional<RolloutDecision> reason_to_wait(const Observation& seen, int next)
     }
     const PodView& pod = found->second;
     if (ordinal > next && pod.revision != set.update_revision) {
-      return wait("RestartingPods", fmt::format("{} is being replaced.", pod.name));
+      return wait("RestartingPods", fmt::format("{} is restarting.", pod.name));
     }
     const bool awaits_cure = (ordinal < next && votes_without_serving(seen, pod)) ||
                              (is_down && fails_with_leader(seen, pod));
@@ -146,17 +146,17 @@ const PodView* broken_for_good(const Observation& seen, std::string& why) {
     const bool abandoned = pod.revision != set.update_revision &&
                            pod.revision != set.current_revision && ordinal < set.partition;
     if (abandoned) {
-      why = "has an outdated template and does not run.";
+      why = "does not run, and restarts because its settings were taken back.";
       return &pod;
     }
     if (runs_other_configuration(pod) && seen.now - pod.created_at >= kTimeToStart) {
-      why = "was started with another configuration than the cluster's, and does not run.";
+      why = "does not run, and restarts because it was started with the wrong configuration.";
       return &pod;
     }
     // Where pods are made in order, nobody else replaces the first one while it is not Ready.
     const bool first = !is_paced(seen.cluster) && pod.revision != set.update_revision;
     if (first && seen.now - pod.created_at >= kTimeToStart) {
-      why = "has an outdated template and never served.";
+      why = "never served, and restarts with the changed settings.";
       return &pod;
     }
   }
@@ -311,7 +311,7 @@ RolloutDecision decide_rollout(const Observation& seen) {
   }
   const StatefulSetView& set = *seen.stateful_set;
   if (!set.status_is_current || set.update_revision.empty()) {
-    return wait("RevisionUnknown", "The StatefulSet controller has not seen the newest template.");
+    return wait("RevisionUnknown", "Kubernetes has not seen the change of the StatefulSet yet.");
   }
   std::string why;
   if (const PodView* broken = broken_for_good(seen, why)) {
@@ -328,15 +328,15 @@ RolloutDecision decide_rollout(const Observation& seen) {
     return decide_settled(seen);
   }
   if (const PodView* left = left_behind(seen)) {
-    return replace(*left, "does not run with the template that it has, and gets the changed one.");
+    return replace(*left, "does not run with its old settings, and restarts with the new ones.");
   }
   if (const PodView* held = held_back_by_kubernetes(seen)) {
-    return replace(*held, "is deleted for the changed template, while another pod is not Ready.");
+    return replace(*held, "restarts with the new settings, although another pod is not Ready.");
   }
   if (set.partition == 0 && !set.on_delete) {
     return wait("RestartingPods",
                 outdated == 1 ? "The last pod is being replaced."
-                              : fmt::format("{} pods still run the old template.", outdated));
+                              : fmt::format("{} pods still have the old settings.", outdated));
   }
   const int next =
       (set.on_delete ? partition_of_pods(seen) : std::min(set.partition, set.replicas)) - 1;
@@ -353,7 +353,7 @@ RolloutDecision decide_rollout(const Observation& seen) {
       return *doubt;
     }
     return set.on_delete
-               ? replace(*stuck, "cannot run with its old template, so it gets the new one first.")
+               ? replace(*stuck, "cannot run with its old settings, so it gets the new ones first.")
                : RolloutDecision{RolloutDecision::Kind::Admit, 0, 0, {}, {}};
   }
   if (doubt) {

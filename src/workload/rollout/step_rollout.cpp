@@ -6,6 +6,7 @@
 #include "../raft/decide_shrink.hpp"
 #include "../raft/following.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 #include "template_doubt.hpp"
@@ -107,15 +108,11 @@ std::string purpose_of(const status::WorkloadStatus& workload) {
 
 void ask_for_step_down(Pass& pass, int leader) {
   note_waiting(pass, {});
-  pass.problem("SealChanged",
-               fmt::format("With two servers, {} has to hand over before it restarts, or the move "
-                           "to the new seal could stop halfway. The operator could not make it do "
-                           "so. With a token of your own in BAO_TOKEN, run: kubectl baokeeper "
-                           "exec {} -n {} -- bao operator step-down",
-                           pass.observe().pod_name(leader),
-                           pass.cluster.key.name,
-                           pass.cluster.key.namespace_),
-               true);
+  pass.problem(stalling("SealChanged",
+                        fmt::format("The seal change waits for the leader {} to step down before "
+                                    "it restarts, and the operator could not make it do so.",
+                                    pass.observe().pod_name(leader)),
+                        {way::run_bao("operator step-down")}));
 }
 
 /// How far a restart has come, for whoever watches one that is only routine.
@@ -173,9 +170,7 @@ async::Task<Next> step_rollout(Pass& pass) {
     }
   }
   if (decision.kind == RolloutDecisionKind::Wait && restart_goes_first(seen)) {
-    decision.message +=
-        " The servers beyond spec.replicas leave after the restart, or when the change that needs "
-        "it is taken back.";
+    decision.message += " Surplus servers leave after the restart.";
   }
   const bool hands_over = decision.kind == RolloutDecisionKind::HandOver;
   const bool leads_on = pass.timed_out("HandOver", hands_over ? "asked" : "", kHandOverPatience);
@@ -206,7 +201,7 @@ async::Task<Next> step_rollout(Pass& pass) {
   if (decision.kind == RolloutDecisionKind::Lower) {
     // A partition that was raised for another reason falls without restarting anybody.
     if (gate.permit) {
-      note_restart(pass, *gate.permit, *next, next->name + " restarts with the changed template.");
+      note_restart(pass, *gate.permit, *next, next->name + " restarts with the new settings.");
     }
     // Rendering writes it, so that the StatefulSet has one writer.
     pass.rollout.partition = decision.partition;
@@ -223,7 +218,7 @@ async::Task<Next> step_rollout(Pass& pass) {
     pass.facts.settings_fail = decision.reason == kTemplateFails;
     if (pass.memory.rollout.blind_restarts && decision.reason == "ServerNotBack") {
       pass.facts.restarting +=
-          " The operator has no login to OpenBao that works, so it waits 30 s after each restart.";
+          " Without a login to OpenBao, the operator waits 30 s after each restart.";
     }
     const bool soon = decision.reason == "ServerNotBack" || decision.reason == "LeaderUnknown" ||
                       (!gate.permit && next != nullptr && gate.reason != "SealNotAnswering");

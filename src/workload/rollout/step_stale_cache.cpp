@@ -5,6 +5,7 @@
 #include "../objects/live_set.hpp"
 #include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "decide_rollout.hpp"
 #include "restart_pod.hpp"
 
@@ -49,14 +50,24 @@ bool is_restarting_in_place(const PodView& pod, WallTime now) {
   return pod.asked_to_restart && std::chrono::abs(now - *pod.asked_to_restart) < kTimeToEnd;
 }
 
-std::string stale_cache_message(const PodView& pod) {
-  return fmt::format(
-      "{0} caught up by a snapshot from the leader and would answer with old data from its cache, "
-      "so it is not Ready. It still replicates. The operator restarts it when the quorum holds "
-      "without it, and at most once in five minutes. With two voters the quorum never does: run "
-      "bao operator step-down so that it leads, or delete pod {0} when writes may stop for 15 "
-      "seconds.",
+/// `one_of_two`: the quorum never holds without it, so the operator never restarts it.
+api::Problem stale_cache_problem(const PodView& pod, bool one_of_two) {
+  const std::string start = fmt::format(
+      "{} must restart, or it would answer with old data after catching up from a snapshot.",
       pod.name);
+  const api::WayOut restart = way::delete_pods({pod.name}, "When writes may stop for 15 seconds");
+  if (one_of_two) {
+    return degrading(kStaleCache,
+                     start + " With two servers, that interrupts writes.",
+                     {restart,
+                      way::run_bao("operator step-down",
+                                   "Or, to make it the leader, which also clears its cache")},
+                     {pod.name});
+  }
+  return degrading(kStaleCache,
+                   start + " The operator does that once it is safe.",
+                   {way::wait("If the other servers are Ready, for up to five minutes"), restart},
+                   {pod.name});
 }
 
 /// Those of both colours and of the read replicas that are stale, or were so in the last pass.
@@ -125,7 +136,8 @@ async::Task<bool> restart_stale(Pass& pass, PodView pod) {
     co_return false;
   }
   std::string why = fmt::format(
-      "{} restarts, because it caught up by a snapshot and has old data in its cache.", pod.name);
+      "{} restarts, because it would answer with old data after catching up from a snapshot.",
+      pod.name);
   if (restarts_in_place(pod, pass.observe().now)) {
     co_await restart_container(pass, *gate.permit, pod, std::move(why));
   } else {
@@ -151,7 +163,7 @@ async::Task<Next> step_stale_cache(Pass& pass) {
   if (pass.debounce(kStaleCache,
                     waits ? stale->uid : "",
                     one_of_two ? kPatienceWithTwo : kStaleCachePatience)) {
-    pass.problem(kStaleCache, stale_cache_message(*stale));
+    pass.problem(stale_cache_problem(*stale, one_of_two));
   }
   const bool is_due = is_noticed(pass, pods, now) && waits;
   if (is_due ||

@@ -2,6 +2,7 @@
 
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/key_rotation.hpp"
 #include "baokeeper/api/seal_change.hpp"
@@ -87,10 +88,10 @@ std::optional<RolloutDecision> doubt_of_setup(const Observation& seen, int next)
     if (ordinal == next || !trouble || !has_newest(seen, pod)) {
       continue;
     }
-    const std::string message = trouble->message + " No other server gets the changed template.";
+    const std::string message =
+        excerpt(trouble->message, 150) + " No other server gets the new settings.";
     if (servers::failed_setup(seen, ordinal)) {
-      return wait_for_template(kTemplateFails,
-                               message + " Correct what was changed in spec, or take it back.");
+      return wait_for_template(kTemplateFails, message);
     }
     doubt = wait_for_template("ServerNotBack", message);
   }
@@ -128,15 +129,14 @@ std::optional<RolloutDecision> doubt_of_template(const Observation& seen, int ne
     }
     const bool ended_once = pod.last_exit && pod.server_restarts() <= 1 && may_be_accident(pod);
     if (has_crashed(pod) && !ended_once) {
-      return wait_for_template(
-          kTemplateFails,
-          fmt::format("{} crashes with the changed template, so no other server gets it. "
-                      "Correct what was changed in spec.",
-                      pod.name));
+      return wait_for_template(kTemplateFails,
+                               fmt::format("{} crashes with the new settings, so no other server "
+                                           "gets them. Correct what was changed in spec.",
+                                           pod.name));
     }
     return wait_for_template(
         "ServerNotBack",
-        fmt::format("{} has just got the changed template and has to run with it first.",
+        fmt::format("The next one waits until {} has shown that it runs with the new settings.",
                     pod.name));
   }
   return std::nullopt;
@@ -162,7 +162,7 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
     }
     return wait_for_template(
         "LeaderUnknown",
-        fmt::format("{} keeps the old template until a server leads with the changed one.",
+        fmt::format("{} keeps the old settings until a server leads with the new ones.",
                     last->second.name));
   }
   std::optional<RolloutDecision> short_wait;
@@ -173,20 +173,19 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
     if (!may_be_accident(pod)) {
       return wait_for_template(
           kTemplateFails,
-          fmt::format("{} has crashed since it got the changed template, so {} keeps the "
-                      "old one for {} minutes. {}",
-                      pod.name,
-                      last->second.name,
-                      time_of_doubt(pod).count(),
-                      cause_of(pod)));
+          fmt::format(
+              "{} has crashed with the new settings, so {} keeps the old ones for {} minutes. {}",
+              pod.name,
+              last->second.name,
+              time_of_doubt(pod).count(),
+              cause_of(pod)));
     }
-    short_wait = wait_for_template(
-        "CrashedLately",
-        fmt::format("{} has crashed since it got the changed template. {} gets it "
-                    "after {} minutes without another crash.",
-                    pod.name,
-                    last->second.name,
-                    time_of_doubt(pod).count()));
+    short_wait = wait_for_template("CrashedLately",
+                                   fmt::format("{} has crashed with the new settings. {} gets them "
+                                               "after {} minutes without another crash.",
+                                               pod.name,
+                                               last->second.name,
+                                               time_of_doubt(pod).count()));
   }
   if (short_wait) {
     return short_wait;
@@ -206,8 +205,9 @@ std::optional<RolloutDecision> doubt_of_leading(const Observation& seen, int nex
   if (server != seen.servers.end() && seen.now - server->second.leads_since < kTimeToLead) {
     return wait_for_template(
         "ServerNotBack",
-        fmt::format("{} has the changed template and has just begun to lead with it.",
-                    leader->name));
+        fmt::format(
+            "The last one waits a few seconds, to see that {} can lead with the new settings.",
+            leader->name));
   }
   return std::nullopt;
 }
@@ -221,12 +221,9 @@ RolloutDecision nobody_else_leads(const Observation& seen, int last) {
   }
   return wait_for_template(
       kTemplateFails,
-      fmt::format("{0} handed leadership over twice and leads again, because servers with "
-                  "the changed template cannot lead. {0} keeps the old one. The log says "
-                  "why (kubectl -n {1} logs {2} -c openbao): correct what was changed in "
-                  "spec.",
+      fmt::format("No server with the new settings can lead, so {} keeps the old ones. The log of "
+                  "{} says why. Correct what was changed in spec.",
                   seen.pods.at(last).name,
-                  seen.cluster.key.namespace_,
                   others));
 }
 

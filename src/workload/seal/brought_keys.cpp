@@ -1,6 +1,7 @@
 #include "brought_keys.hpp"
 
 #include "../secrets.hpp"
+#include "../ways.hpp"
 #include "startup_secrets.hpp"
 
 #include "baokeeper/base/base64.hpp"
@@ -33,17 +34,15 @@ void note_no_key(Pass& pass,
                  std::string_view field,
                  const std::string& name,
                  std::string_view why) {
-  pass.problem(
+  pass.problem(stalling(
       "SealCredentialsInvalid",
-      fmt::format("{} names Secret {}, and {}. It needs a key \"key\" of {} bytes, as they "
-                  "are or in hex or base64 (openssl rand -hex {}). Servers that run go on; "
-                  "none is started or restarted.",
-                  field,
+      fmt::format("Secret {} of {} {}. It needs {} bytes under \"key\", raw or in hex or base64.",
                   name,
+                  field,
                   why,
-                  kSealKeyBytes,
                   kSealKeyBytes),
-      true);
+      {way::repair("secret/" + name),
+       way::edit(std::string(field), "If it names the wrong Secret")}));
   pass.poll_after(kKeysPoll);
 }
 
@@ -58,7 +57,7 @@ async::Task<std::optional<Sensitive<std::string>>> read_key(Pass& pass,
   }
   auto text = found ? secret_value(*found, "key") : std::nullopt;
   if (!text) {
-    note_no_key(pass, field, name, found ? "that has no \"key\"" : "there is none of that name");
+    note_no_key(pass, field, name, found ? "has no \"key\"" : "does not exist");
   } else if (field == kPreviousKeyField && parse_seal_key(*text)) {
     note_startup_secret(pass, describe_startup_secret(*found));  // the servers mount this one
   }
@@ -101,7 +100,7 @@ async::Task<std::optional<Sensitive<std::string>>> key_to_take(Pass& pass) {
     key = parse_seal_key(Sensitive<std::string>(given.substr(0, given.size() - 1)));
   }
   if (!key) {
-    note_no_key(pass, kField, name, "what it has there is no such key");
+    note_no_key(pass, kField, name, "holds no valid key");
   }
   co_return key;
 }
@@ -115,10 +114,7 @@ async::Task<bool> has_named_previous(Pass& pass) {
   const auto text = co_await read_key(pass, kPreviousKeyField, name);
   const bool sound = text && parse_seal_key(*text);
   if (text && !sound) {
-    note_no_key(pass,
-                kPreviousKeyField,
-                name,
-                "what it has there is no such key, or ends with a line break");
+    note_no_key(pass, kPreviousKeyField, name, "holds no valid key, or one with a line break");
   }
   pass.memory.seal.seen_previous = sound ? name : std::string();
   co_return sound;

@@ -3,6 +3,7 @@
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../rollout/decide_rollout.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/blue_green.hpp"
@@ -118,10 +119,9 @@ SealDecision decide_during_move(const Observation& seen,
     return {Kind::Correct, {}};
   }
   return {Kind::Wait,
-          fmt::format("spec.unseal asks for the seal {}. The servers are on their way to {}, and "
-                      "finish that first.",
-                      seal_beside(seen.cluster, api::seal_name(next)),
-                      seal_beside(next, api::seal_name(seen.cluster)))};
+          fmt::format("The change to the seal {} waits until the one to {} has ended.",
+                      excerpt(seal_beside(seen.cluster, api::seal_name(next)), 110, ""),
+                      excerpt(seal_beside(next, api::seal_name(seen.cluster)), 110, ""))};
 }
 
 /// With another key a server stays sealed, and with another type of seal it exits.
@@ -179,11 +179,8 @@ bool needs_dropped_seal(const Observation& seen, const status::WorkloadStatus& s
 
 std::string why_no_restarts(const Observation& seen) {
   if (const auto blocker = api::blocker(api::Action::ChangeSeal, seen.cluster)) {
-    return api::peer_site(seen.cluster)
-               ? "the other site of spec.standby could not unseal afterwards. Delete the standby "
-                 "and "
-                 "remove spec.standby here. When the change has ended, create a new standby"
-               : "the cluster " + blocker->what;
+    return api::peer_site(seen.cluster) ? "the standby could not unseal afterwards"
+                                        : "the cluster " + blocker->what;
   }
   for (const auto& [ordinal, pod] : seen.pods) {
     if (!pod.ready) {
@@ -191,7 +188,7 @@ std::string why_no_restarts(const Observation& seen) {
     }
   }
   return all_serve_with_newest(seen) ? std::string()
-                                     : "not every server serves with its newest template";
+                                     : "not every server serves with the newest settings";
 }
 
 std::string seal_of_data(const api::Cluster& cluster, const status::WorkloadStatus& status) {
@@ -228,14 +225,15 @@ SealDecision decide_seal_change(const Observation& seen, const status::WorkloadS
     return {Kind::Begin, {}};
   }
   const std::string has = seal_of_data(seen.cluster, status);
-  const bool same_name = has == api::seal_name(seen.cluster);
+  const std::string wanted = api::seal_name(seen.cluster);
   return {
       Kind::Wait,
-      fmt::format("The data is sealed with {}, and spec.unseal asks for {}. The move waits: {}.{}",
-                  same_name ? api::describe_seal(has, status.seal_key_location) : has,
-                  seal_beside(seen.cluster, has),
-                  why,
-                  new_address ? same_key_advice(seen.cluster, status.seal_key_location) : "")};
+      has == wanted
+          ? fmt::format("The change of the {} seal's {} waits, because {}.",
+                        has,
+                        new_address ? "address" : "key",
+                        why)
+          : fmt::format("The change from the seal {} to {} waits, because {}.", has, wanted, why)};
 }
 
 bool is_same_seal(const api::Cluster& one, const api::Cluster& other) {
@@ -252,18 +250,38 @@ bool newest_template_unseals(const Observation& seen) {
          });
 }
 
-std::string same_key_advice(const api::Cluster& cluster, std::string_view from) {
+Ways same_key_ways(const api::Cluster& cluster, std::string_view from) {
   const std::string location = api::seal_key_location(cluster);
   if (!api::differ_in_address_only(from, location)) {
     return {};
   }
-  return fmt::format(
-      " If the new address reaches the same key, the data need not move: kubectl -n {} annotate "
-      "--overwrite openbaocluster {} {}={}",
-      cluster.key.namespace_,
-      cluster.key.name,
+  return {way::annotate(
       api::kSameSealKeyAnnotation,
-      api::seal_address(location));
+      std::string(api::seal_address(location)),
+      "Only if the new address reaches the same key, so that the data need not move")};
+}
+
+api::Problem waiting_seal_problem(const Observation& seen, std::string message) {
+  const api::WayOut take_back = way::edit("spec.unseal", "Or, to take the change back");
+  if (api::is_in(api::State::HasStandby, seen.cluster)) {
+    return stalling(
+        "SealChanged",
+        std::move(message),
+        {way::set("spec.standby",
+                  nullptr,
+                  "After deleting the standby; create a new one when the change has ended"),
+         take_back});
+  }
+  std::vector<std::string> away;
+  for (const auto& [ordinal, pod] : seen.pods) {
+    if (!pod.ready) {
+      away.push_back(pod.name);
+    }
+  }
+  return degrading("SealChanged",
+                   std::move(message),
+                   {away.empty() ? way::wait() : way::bring_back("pod/" + away.front()), take_back},
+                   away);
 }
 
 bool data_has_new_seal(const Observation& seen) {

@@ -3,6 +3,7 @@
 #pragma once
 
 #include "../raft/decide_membership.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/status/workload_status.hpp"
 #include "baokeeper/workload/observation.hpp"
@@ -41,7 +42,10 @@ bool newest_template_unseals(const Observation& seen);
 
 /// What a person can do where spec.unseal has only another address than `from`, a location. Empty
 /// where it differs in more, or not at all.
-std::string same_key_advice(const api::Cluster& cluster, std::string_view from);
+Ways same_key_ways(const api::Cluster& cluster, std::string_view from);
+
+/// Of another seal or key that waits until the servers may restart.
+api::Problem waiting_seal_problem(const Observation& seen, std::string message);
 
 /// Why no server may restart for another seal or key now; "" when they may.
 std::string why_no_restarts(const Observation& seen);

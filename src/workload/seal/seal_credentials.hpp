@@ -20,10 +20,9 @@ struct CredentialsLook {
 /// The servers seal their keys anew only where there is a recovery key. Nothing: no server says.
 async::Task<std::optional<bool>> has_recovery_key(Pass& pass);
 inline constexpr const char* kNeedsRecoveryKey =
-    "The data cannot get another seal or key before the cluster has a recovery key. Make one with "
-    "a "
-    "token that may do everything: bao operator rotate-keys -target=recovery -init -key-shares=1 "
-    "-key-threshold=1";
+    "The data cannot get another seal or key before the cluster has a recovery key.";
+inline constexpr const char* kMakeRecoveryKey =
+    "operator rotate-keys -target=recovery -init -key-shares=1 -key-threshold=1";
 
 /// Whether the credentials written into the spec of `wanted` would replace those that the seal of
 /// `former` still needs: both are kept in the same Secret. Nothing: it could not be read.
@@ -31,11 +30,13 @@ async::Task<std::optional<bool>> overwrites_credentials(Pass& pass,
                                                         api::Cluster former,
                                                         api::Cluster wanted);
 inline constexpr const char* kNeedsOwnSecret =
-    "The data cannot move yet: the servers need the old seal's credentials during the move, and "
-    "those in spec.unseal would replace them. Put the new ones into a Secret, and name it in "
-    "spec.unseal.credentialsSecretRef instead.";
+    "The seal change waits, because the credentials in spec.unseal would replace those that the "
+    "old seal still needs. Put them into a Secret.";
 
 /// Of the Secret that the spec.unseal of `cluster` names; nothing in it where it names none.
 async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluster);
+
+/// The problem for CredentialsLook::trouble.
+api::Problem unusable_credentials(const api::Cluster& cluster, std::string trouble);
 
 }  // namespace baokeeper::workload

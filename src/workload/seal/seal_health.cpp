@@ -4,13 +4,13 @@
 #include "../health/decide_trouble.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/async/deadline.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/hash.hpp"
-#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/base/server_report.hpp"
 #include "baokeeper/servers/ask.hpp"
 #include "baokeeper/servers/seal_failure.hpp"
@@ -84,15 +84,14 @@ void report_seal_failure(Pass& pass, const std::string& error) {
           ? *before
           : api::Problem{
                 kSealNotAnswering,
-                fmt::format(
-                    "The servers cannot use the seal of spec.unseal any more: {} They serve "
-                    "on, but one that restarts would stay down, and backups fail. Restarts "
-                    "and upgrades wait. Bring the seal back, or put working credentials "
-                    "into the Secret of spec.unseal.credentialsSecretRef and change "
-                    "spec.runtime.restartAt.",
-                    as_sentence(error)),
+                "The servers cannot use their seal, so backups fail and one that restarts would "
+                "stay down: " +
+                    excerpt(error),
                 false,
-                since});
+                since,
+                {way::repair({}, "Bring back the service that holds the seal's key"),
+                 way::restart(
+                     "If the credentials are the cause, once their Secret has working ones")}});
 }
 
 }  // namespace

@@ -1,10 +1,10 @@
 #include "seal_refusal.hpp"
 
 #include "../rollout/restart_pod.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/seal.hpp"
-#include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
 
@@ -28,14 +28,13 @@ async::Task<std::optional<std::string>> attempt_of(Pass& pass, std::string pod_u
 
 void tell(Pass& pass) {
   const auto secret = text_at(pass.cluster.spec, schema::kSpec.unseal.credentialsSecretRef.name);
-  pass.problem("InitializationFailed",
-               fmt::format("The seal took no keys when the server was initialized: {} Correct "
-                           "spec.unseal{}, and the operator tries again. If the mistake was "
-                           "elsewhere, delete pod {} afterwards.",
-                           as_sentence(pass.workload.seal_refusal),
-                           secret.empty() ? "" : fmt::format(" or Secret {}", secret),
-                           api::pod_name(pass.cluster, 0)),
-               true);
+  pass.problem(stalling(
+      "InitializationFailed",
+      "The initialization failed, because the seal of spec.unseal does not work: " +
+          excerpt(pass.workload.seal_refusal, 170),
+      {way::edit("spec.unseal", secret.empty() ? "" : fmt::format("Or correct Secret {}", secret)),
+       way::delete_pods({api::pod_name(pass.cluster, 0)},
+                        "If the cause was elsewhere, and is gone")}));
   pass.poll_after(std::chrono::seconds{10});
 }
 

@@ -4,6 +4,7 @@
 #include "../read_replicas/read_replica_facts.hpp"
 #include "../rollout/decide_rollout.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/api/seal.hpp"
@@ -43,13 +44,12 @@ std::string data_written_at(const kube::Object& secret) {
 std::map<std::string, std::string_view> startup_secrets_of(const api::Cluster& cluster) {
   std::map<std::string, std::string_view> secrets;
   if (const auto acme = api::acme(cluster)) {
-    secrets[acme->ca_secret] = "They check the ACME directory against the old CA.";
+    secrets[acme->ca_secret] = "Until then they trust the old CA of the ACME directory.";
   }
   const auto previous =
       text_at(cluster.spec, schema::kSpec.unseal.static_.previousKeySecretRef.name);
-  secrets[std::string(previous)] = "They cannot restore a snapshot that needs the new key in it.";
-  secrets[api::seal_secret_name(cluster)] =
-      "They use the seal with the old credentials: keep those valid until then, or backups fail.";
+  secrets[std::string(previous)] = "Until then they cannot restore a snapshot that needs its key.";
+  secrets[api::seal_secret_name(cluster)] = "Keep the old credentials valid until then.";
   secrets.erase("");
   return secrets;
 }
@@ -119,15 +119,13 @@ async::Task<Next> step_startup_secrets(Pass& pass) {
       add_started_before(see_read_replicas(pass).pods, *change, older);
     }
     if (!older.empty()) {
-      pass.problem(
-          "SecretChanged",
-          fmt::format("Secret {} changed at {}, and a server reads it only when it starts. "
-                      "These servers are older: {}. Set spec.runtime.restartAt to a new "
-                      "value to restart them one by one. {}",
-                      secret.name,
-                      secret.changed_at,
-                      listed(older),
-                      secrets.at(secret.name)));
+      pass.problem(degrading("SecretChanged",
+                             fmt::format("Secret {} has changed, so {} must restart. {}",
+                                         secret.name,
+                                         some_of(older),
+                                         secrets.at(secret.name)),
+                             {way::restart()},
+                             older));
     }
   }
   co_return Next::Continue;

@@ -6,6 +6,7 @@
 #include "../health/decide_trouble.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "brought_keys.hpp"
 #include "decide_seal_change.hpp"
 #include "seal_credentials.hpp"
@@ -36,12 +37,12 @@ async::Task<SecretRead> read_next_key(Pass& pass) {
 bool is_key_of_today(Pass& pass, const Sensitive<std::string>& key) {
   const bool same = fits_seal_key(pass.cluster, key, pass.workload.seal_key);
   if (same) {
-    pass.problem("SealChanged",
-                 fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}, and "
-                             "the Secret that spec.unseal.credentialsSecretRef names still has the "
-                             "key of today. Put the new one there.",
-                             api::wanted_key_id(pass.cluster)),
-                 true);
+    pass.problem(stalling(
+        "SealChanged",
+        fmt::format("spec.unseal asks for the new key {}, but the Secret of its "
+                    "credentialsSecretRef still holds the old one. Put the new one there.",
+                    api::wanted_key_id(pass.cluster)),
+        {way::repair(), way::edit("spec.unseal.static.currentKeyID", "Or, to keep the old key")}));
   }
   return same;
 }
@@ -208,12 +209,9 @@ async::Task<bool> advance_rotation(Pass& pass) {
                      !pass.workload.seal_key.empty();
   const std::string why = asked ? why_no_restarts(pass.observe()) : std::string();
   if (pass.debounce("SealChanged", why, kTroublePatience, kRotationWaits)) {
-    pass.problem("SealChanged",
-                 fmt::format("spec.unseal.static.currentKeyID asks for the new unseal key {}. The "
-                             "rotation waits: {}.",
-                             wanted,
-                             why),
-                 api::is_in(api::State::HasStandby, pass.cluster));
+    pass.problem(waiting_seal_problem(
+        pass.observe(),
+        fmt::format("The rotation to the unseal key {} waits, because {}.", wanted, why)));
   }
   if (!asked) {
     co_return true;
@@ -221,7 +219,7 @@ async::Task<bool> advance_rotation(Pass& pass) {
   pass.poll_after(std::chrono::seconds{1});
   const auto can_seal = why.empty() ? co_await has_recovery_key(pass) : std::nullopt;
   if (can_seal == false) {
-    pass.problem("SealChanged", kNeedsRecoveryKey, true);
+    pass.problem(stalling("SealChanged", kNeedsRecoveryKey, {way::run_bao(kMakeRecoveryKey)}));
   } else if (can_seal == true) {
     co_await begin_rotation(pass, wanted);
   }

@@ -10,6 +10,7 @@
 #include "../return/decide_return.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "decide_seal_change.hpp"
 #include "seal_credentials.hpp"
 
@@ -48,12 +49,19 @@ async::Task<bool> read_unseal_before(Pass& pass) {
   co_return true;
 }
 
-/// The pass goes on with the seal that the servers have; what waits is told when it lasts.
-void go_on_with(Pass& pass, const kube::Object& unseal, const std::string& message) {
+/// The pass goes on with the seal that the servers have; what waits is told when it lasts. `ways`:
+/// none where it only waits for the servers.
+void go_on_with(Pass& pass,
+                const kube::Object& unseal,
+                const std::string& message,
+                const Ways& ways = {}) {
+  const Ways same_key = same_key_ways(pass.cluster, pass.workload.seal_key_location);
   pass.cluster = api::with_seal(pass.cluster, unseal);
   pass.seal_waits = true;
   if (pass.debounce(kSealChanged, message, kTroublePatience)) {
-    pass.problem(kSealChanged, message, api::is_in(api::State::HasStandby, pass.cluster));
+    api::Problem problem = waiting_seal_problem(pass.observe(), message);
+    problem.ways = ways.empty() ? joined(problem.ways, same_key) : ways;
+    pass.problem(std::move(problem));
   }
   pass.poll_after(kLookAgain);
 }
@@ -67,7 +75,7 @@ async::Task<void> begin_change(Pass& pass) {
   pass.poll_after(kLookAgain);
   const auto overwrites = co_await overwrites_credentials(pass, former, wanted);
   if (overwrites == true) {
-    go_on_with(pass, before, kNeedsOwnSecret);
+    go_on_with(pass, before, kNeedsOwnSecret, {way::edit("spec.unseal.credentialsSecretRef")});
   }
   if (overwrites != false) {
     co_return;
@@ -78,13 +86,16 @@ async::Task<void> begin_change(Pass& pass) {
     co_return;
   }
   if (!next.trouble.empty()) {
-    pass.problem("SealCredentialsInvalid", next.trouble, true);
+    pass.problem(unusable_credentials(wanted, next.trouble));
     co_return;
   }
   const auto can_open = co_await has_recovery_key(pass);
   if (can_open == false) {
-    go_on_with(
-        pass, before, kNeedsRecoveryKey + same_key_advice(wanted, pass.workload.seal_key_location));
+    go_on_with(pass,
+               before,
+               kNeedsRecoveryKey,
+               joined({way::run_bao(kMakeRecoveryKey)},
+                      same_key_ways(wanted, pass.workload.seal_key_location)));
   }
   if (can_open != true) {
     co_return;
@@ -116,9 +127,8 @@ async::Task<void> begin_change(Pass& pass) {
 }
 
 constexpr const char* kCredentialsWait =
-    "The credentials in spec.unseal would replace those that the old seal still needs, so they are "
-    "used only after the data has moved. To use them now, put them into a Secret, and name it in "
-    "spec.unseal.credentialsSecretRef.";
+    "The new credentials in spec.unseal are used only after the seal change, because the old seal "
+    "still needs its own.";
 
 /// Whether an edit in the first round would replace credentials that only the old seal uses. Where
 /// both seals share them, they must stay replaceable: a token may expire. Nothing: a read failed.
@@ -180,30 +190,29 @@ void report_failing_address(Pass& pass) {
   if (!change || !change->both) {
     return;
   }
-  const std::string advice = same_key_advice(pass.cluster, pass.workload.seal_key_location);
+  const Ways same_key = same_key_ways(pass.cluster, pass.workload.seal_key_location);
   const Observation& seen = pass.observe();
   const bool fails = std::ranges::any_of(seen.pods, [](const auto& entry) {
     return !entry.second.ready && cannot_unseal(entry.second);
   });
-  if (fails && !advice.empty()) {
-    pass.problem(kSealChanged,
-                 "The data moves to the seal's new address, and a server starts only while the old "
-                 "and the new address both work." +
-                     advice);
+  if (fails && !same_key.empty()) {
+    pass.problem(degrading(kSealChanged,
+                           "The data moves to the seal's new address, and a server starts only "
+                           "while both the old and the new address work.",
+                           joined({way::repair({}, "Make both addresses work")}, same_key)));
   }
 }
 
 void report_dropped_seal(Pass& pass) {
   if (pass.workload.seal_change && needs_dropped_seal(pass.observe(), pass.workload)) {
     const api::Cluster other = api::with_seal(pass.cluster, pass.workload.seal_change->before);
-    pass.problem(
+    pass.problem(stalling(
         kSealChanged,
-        fmt::format("{}, so the data may have the other seal of its "
-                    "last move: {}. Set spec.unseal to that seal; nothing is lost.",
-                    pass.workload.returning ? "No server is unsealed"
-                                            : "A restarted server is not unsealed",
-                    api::describe_seal(api::seal_name(other), api::seal_key_location(other))),
-        true);
+        fmt::format(
+            "{}, so the data may have the other seal of the last change. Set spec.unseal to {}",
+            pass.workload.returning ? "No server is unsealed" : "A restarted server stays sealed",
+            excerpt(api::describe_seal(api::seal_name(other), api::seal_key_location(other)))),
+        {way::edit("spec.unseal")}));
   }
 }
 
@@ -254,18 +263,16 @@ void ask_people(Pass& pass, const PodView& pod, const bao::SealStatus& seal) {
           ? " -address=https://127.0.0.1:8200 -ca-cert=/etc/bao/tls/ca.crt -tls-server-name=" +
                 (external ? api::tls_server_name(pass.cluster) : std::string("localhost"))
           : " -address=http://127.0.0.1:8200";
-  pass.problem("SealKeysAwaited",
-               fmt::format("The data moves to another seal, and {0} waits for recovery keys "
-                           "({1} of {2} given). Whoever has one runs: kubectl -n {3} exec -it {0} "
-                           "-c {4} -- bao operator unseal{5}{6}",
+  pass.problem(
+      stalling("SealKeysAwaited",
+               fmt::format("The seal change needs recovery keys to unseal {} ({} of {} given).",
                            pod.name,
                            seal.progress,
-                           seal.threshold,
-                           pass.cluster.key.namespace_,
-                           api::kServerContainer,
-                           seal.migration ? " -migrate" : "",
-                           tls),
-               true);
+                           seal.threshold),
+               {{api::Remedy::EnterKeys,
+                 "pod/" + pod.name,
+                 (seal.migration ? "-migrate" + tls : tls.substr(1))}},
+               {pod.name}));
 }
 
 /// Whether this start of the server has refused the key for long enough. Any other answer in
@@ -276,10 +283,8 @@ bool keeps_refusing(Pass& pass, const PodView& pod, bool refuses) {
 
 async::Task<void> help_half_moved(Pass& pass, PodView pod) {
   const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, pod, {}, true);
-  const std::string cause = fmt::format(
-      "The data has moved to the new seal, but {} missed a part of the move, and no key opens its "
-      "volume.",
-      pod.name);
+  const std::string cause =
+      fmt::format("{} missed a part of the seal change, so no key opens its volume.", pod.name);
   if (gate.permit) {
     MembershipDecision decision{MembershipDecision::Kind::ReplaceVolume,
                                 pod.ordinal,
@@ -289,15 +294,13 @@ async::Task<void> help_half_moved(Pass& pass, PodView pod) {
     co_await replace_volume(pass, *gate.permit, std::move(decision));
     co_return;
   }
-  pass.problem(
+  pass.problem(degrading(
       "SealHalfMoved",
-      fmt::format("{} The operator replaces PersistentVolumeClaim {} once it sees that the other "
-                  "servers have a quorum without it. To do it yourself, check that they are Ready, "
-                  "then delete that claim and pod {}. {}",
-                  cause,
-                  api::volume_claim_name(pass.cluster, pod.ordinal),
-                  pod.name,
-                  gate.message));
+      fmt::format(
+          "{} The operator replaces it once that is safe. {}", cause, excerpt(gate.message)),
+      {way::bring_back({}, "If other servers are away"),
+       way::wipe(pod.name, "Only if the other servers are Ready")},
+      {pod.name}));
   pass.poll_after(std::chrono::seconds{5});
 }
 
@@ -371,7 +374,11 @@ async::Task<Next> step_seal_change(Pass& pass) {
     co_return Next::Stop;
   }
   if (*endangers) {
-    go_on_with(pass, pass.workload.seal_change->after, kCredentialsWait);
+    go_on_with(pass,
+               pass.workload.seal_change->after,
+               kCredentialsWait,
+               {way::wait(),
+                way::edit("spec.unseal.credentialsSecretRef", "To use them now, from a Secret")});
     co_return Next::Continue;
   }
   const SealDecision decision = decide_seal_change(pass.observe(), pass.workload);

@@ -5,6 +5,7 @@
 // depends on.
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "seal_credentials.hpp"
 #include "startup_secrets.hpp"
 
@@ -23,7 +24,7 @@ namespace {
 constexpr std::chrono::seconds kCredentialsPoll{10};
 
 std::string listed_names(const std::vector<std::string>& names) {
-  return names.empty() ? "nothing" : fmt::format("{}", fmt::join(names, ", "));
+  return names.empty() ? "nothing" : some_of(names);
 }
 
 std::vector<std::string> keys_of(const kube::Object& secret) {
@@ -52,19 +53,16 @@ std::string trouble_with(const kube::Object& secret, const api::SealKind& kind) 
     const std::string& text = value->reveal();
     if (credential.use == api::SealCredential::File &&
         (text.empty() || text.back() == '\n' || text.back() == '\r')) {
-      return fmt::format(
-          "its key {} {}, and the server would not start with it. Make the Secret again, "
-          "with kubectl create secret generic --from-literal",
-          credential.key,
-          text.empty() ? "is empty" : "ends with a line break");
+      return fmt::format("cannot be used, because its key {} {}",
+                         credential.key,
+                         text.empty() ? "is empty" : "ends with a line break");
     }
   }
-  return any && !lacks
-             ? std::string()
-             : fmt::format("it has {}, and the seal {} reads {}. Give the values these names",
-                           listed_names(keys),
-                           kind.type,
-                           listed_names(wanted));
+  return any && !lacks ? std::string()
+                       : fmt::format("has {}, but the seal {} reads {}",
+                                     listed_names(keys),
+                                     kind.type,
+                                     fmt::join(wanted, ", "));
 }
 
 /// Credentials from spec itself go into a Secret of the operator's. A spec that was stored has
@@ -142,18 +140,22 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
     co_return look;
   }
   const std::string trouble =
-      found ? trouble_with(*found, api::seal_kind(cluster)) : "there is none of that name";
+      found ? trouble_with(*found, api::seal_kind(cluster)) : "does not exist";
   if (!trouble.empty()) {
     look.trouble = fmt::format(
-        "The servers unseal with Secret {} (spec.unseal.credentialsSecretRef), and {}. Servers "
-        "that run go on; none is started or restarted.",
-        name,
-        trouble);
+        "Secret {} of spec.unseal {}. No server starts or restarts without it.", name, trouble);
   } else {
     look.keys = keys_of(*found);
     look.found = describe_startup_secret(*found);
   }
   co_return look;
+}
+
+api::Problem unusable_credentials(const api::Cluster& cluster, std::string trouble) {
+  return stalling("SealCredentialsInvalid",
+                  std::move(trouble),
+                  {way::repair("secret/" + api::seal_secret_name(cluster)),
+                   way::edit("spec.unseal.credentialsSecretRef", "If it names the wrong Secret")});
 }
 
 async::Task<void> check_seal_credentials(Pass& pass) {
@@ -176,7 +178,7 @@ async::Task<void> check_seal_credentials(Pass& pass) {
   }
   if (!look.trouble.empty()) {
     memory.seal.credentials.reset();
-    pass.problem("SealCredentialsInvalid", look.trouble, true);
+    pass.problem(unusable_credentials(pass.cluster, look.trouble));
     pass.poll_after(kCredentialsPoll);
     co_return;
   }

@@ -9,6 +9,7 @@
 // and after a restart of the operator by its fingerprint in status.
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "brought_keys.hpp"
 #include "seal_key_copy.hpp"
 
@@ -21,7 +22,6 @@
 #include "baokeeper/api/returning.hpp"
 #include "baokeeper/api/seal.hpp"
 #include "baokeeper/api/seal_change.hpp"
-#include "baokeeper/api/volumes/by_hand.hpp"
 #include "baokeeper/base/hash.hpp"
 
 #include <fmt/format.h>
@@ -45,8 +45,15 @@ std::string pod_with_key(const Pass& pass) {
   return {};
 }
 
-/// Where the key still is, and how it gets back into Secret `name`.
-std::string way_to_key(const Pass& pass, const std::string& name) {
+std::string command_to_read_key(const Pass& pass, const std::string& pod) {
+  return fmt::format("kubectl -n {} exec {} -c {} -- /utils/baokeeper pod cat {} > key",
+                     pass.cluster.key.namespace_,
+                     pod,
+                     api::kServerContainer,
+                     kKeyFile);
+}
+
+void note_missing(Pass& pass, const std::string& name) {
   const std::string pod = pod_with_key(pass);
   const std::string create = fmt::format(
       "kubectl -n {0} create secret generic {1} --from-file=key && kubectl -n {0} "
@@ -55,78 +62,54 @@ std::string way_to_key(const Pass& pass, const std::string& name) {
       name,
       api::kClusterLabel,
       pass.cluster.key.name);
-  if (pod.empty()) {
-    return fmt::format(
-        "No server can start without it, and no pod runs any more that has it. Put "
-        "it back from your backup of the Secret: {}",
-        create);
-  }
-  return fmt::format(
-      "The servers that run keep working, but none can start again without it: "
-      "restart nothing. Put the key back from your backup, or from a pod that runs (one of an "
-      "earlier release has only the image's cat): "
-      "kubectl -n {} exec {} -c {} -- /utils/baokeeper pod cat {} > key && {}",
-      pass.cluster.key.namespace_,
-      pod,
-      api::kServerContainer,
-      kKeyFile,
-      create);
+  pass.problem(stalling(
+      "UnsealKeyMissing",
+      fmt::format("Secret {} and its copy are gone, and no server can start without that key. {}",
+                  name,
+                  pod.empty()
+                      ? "Put it back from your backup: " + create
+                      : fmt::format("Restart nothing, and put it back from a running pod: {} && {}",
+                                    command_to_read_key(pass, pod),
+                                    create)),
+      {way::repair()}));
 }
 
-void note_missing(Pass& pass, const std::string& name) {
-  pass.problem("UnsealKeyMissing",
-               fmt::format("Secret {} with the seal key is gone, and so is its copy {}. {}; the "
-                           "file has {} bytes, and is as secret as the data. No new key is made, "
-                           "because it could not open the data.",
-                           name,
-                           api::unseal_key_copy_name(pass.cluster),
-                           way_to_key(pass, name),
-                           kSealKeyBytes),
-               true);
+api::WayOut way_to_known_key(const std::string& name) {
+  return way::remove("secret/" + name,
+                     "The operator still knows the right key, and creates the Secret again");
 }
 
 void note_invalid(Pass& pass, const std::string& name) {
   // A key that is known is not lost for it: the Secret comes back when it is deleted.
-  pass.memory.seal.key_changed = pass.memory.seal.key_known;
-  pass.problem("UnsealKeyInvalid",
-               fmt::format("Secret {0} has no key \"key\" of {1} bytes; put the right one back{2}.",
-                           name,
-                           kSealKeyBytes,
-                           pass.memory.seal.key_known
-                               ? ", or delete the Secret: the operator still knows the key"
-                               : ""),
-               true);
+  const bool known = pass.memory.seal.key_known;
+  pass.memory.seal.key_changed = known;
+  pass.problem(stalling(
+      "UnsealKeyInvalid",
+      fmt::format(
+          "Secret {} has no \"key\" of {} bytes, so no server can start. Put the right one back.",
+          name,
+          kSealKeyBytes),
+      {known ? way_to_known_key(name) : way::repair("secret/" + name)}));
 }
 
 /// Secrets with a key of ours are immutable, so somebody deleted it and made another.
 void note_changed(Pass& pass, const std::string& name, const std::string& fingerprint) {
-  const std::string way_back =
-      pass.memory.seal.key_known
-          ? fmt::format(
-                "The operator still has the key of before: delete the Secret ({}), and it comes "
-                "back "
-                "with that key.",
-                api::deletion_command(pass.cluster.key.namespace_, "secret/" + name))
-          : fmt::format(
-                "Put the key of before back: a pod that runs has it (kubectl -n {} exec {} "
-                "-c {} -- /utils/baokeeper pod cat {}; in a pod of an earlier release only cat).",
-                pass.cluster.key.namespace_,
-                pod_with_key(pass).empty() ? api::pod_name(pass.cluster, 0) : pod_with_key(pass),
-                api::kServerContainer,
-                kKeyFile);
-  pass.problem(
+  const bool known = pass.memory.seal.key_known;
+  std::string message = fmt::format(
+      "Secret {} no longer holds the key of the data, so a server that restarts stays sealed. "
+      "Restart nothing.",
+      name);
+  if (const std::string pod = pod_with_key(pass); !known) {
+    message += pod.empty()
+                   ? " Put the key back from your backup."
+                   : " Put the key back from a running pod: " + command_to_read_key(pass, pod);
+  }
+  pass.problem(stalling(
       "UnsealKeyChanged",
-      fmt::format("Secret {0} was deleted and made again with another key than the one that the "
-                  "data is sealed with. A server that restarts now stays sealed: restart nothing. "
-                  "{1} Only if the new key is the right one: kubectl -n {2} annotate "
-                  "openbaocluster {3} {4}={5}",
-                  name,
-                  way_back,
-                  pass.cluster.key.namespace_,
-                  pass.cluster.key.name,
-                  api::kSealKeyAcceptedAnnotation,
-                  fingerprint),
-      true);
+      std::move(message),
+      {known ? way_to_known_key(name) : way::repair(),
+       way::annotate(
+           api::kSealKeyAcceptedAnnotation, fingerprint, "Only if the new key is the right one")}));
   pass.poll_after(std::chrono::seconds{30});
 }
 
@@ -337,17 +320,19 @@ void note_wrong_first_name(Pass& pass) {
       wanted == pass.workload.seal_key_id) {
     return;
   }
-  pass.problem(
+  pass.problem(stalling(
       "SealChanged",
-      fmt::format("spec.unseal.static.currentKeyID is {}, but this standby was created with "
-                  "the key name {}, and keeps it. It has no data yet. If that name is not "
-                  "the primary's, delete the OpenBaoCluster, its PVCs and the Secrets {} "
-                  "and {}, and apply it again. Otherwise set the field back.",
+      fmt::format("spec.unseal.static.currentKeyID is {}, but this standby keeps the key name {} "
+                  "that it was created with.",
                   wanted,
-                  pass.workload.seal_key_id,
-                  api::unseal_key_name(pass.cluster),
-                  api::unseal_key_copy_name(pass.cluster)),
-      true);
+                  pass.workload.seal_key_id),
+      {way::repair({},
+                   fmt::format("If that is not the primary's key name, delete this OpenBaoCluster, "
+                               "its PVCs and the Secrets {} and {}, and apply it again",
+                               api::unseal_key_name(pass.cluster),
+                               api::unseal_key_copy_name(pass.cluster))),
+       way::set(
+           "spec.unseal.static.currentKeyID", pass.workload.seal_key_id.c_str(), "Otherwise")}));
 }
 
 }  // namespace

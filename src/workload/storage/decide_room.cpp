@@ -3,6 +3,7 @@
 #include "../health/active_server.hpp"
 #include "../health/decide_trouble.hpp"
 #include "../raft/decide_quorum.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/operation.hpp"
@@ -16,10 +17,11 @@
 namespace baokeeper::workload {
 namespace {
 
-constexpr std::string_view kMakeRoom =
-    "Raise spec.storage.size; where audit logs are on the volume, move old ones away. Where much "
-    "was "
-    "deleted, kubectl baokeeper replace wins that space back.";
+Ways ways_to_make_room() {
+  return {way::edit("spec.storage.size", "To grow the volumes"),
+          way::repair({}, "If audit logs are on the volume, move old ones away"),
+          way::replace({}, "If much data was deleted, to win that space back")};
+}
 
 std::string claim_of(const PodView& pod) { return "data-" + pod.name; }
 
@@ -29,10 +31,6 @@ bool fails_clients(const Observation& seen, const PodView& pod) {
   return server != seen.servers.end() && server->second.fails_clients && pod.not_serving.empty();
 }
 
-std::string away_from(const Observation& seen, const PodView& pod) {
-  return fmt::format("kubectl -n {} delete pod {}", seen.cluster.key.namespace_, pod.name);
-}
-
 /// The leader answers every request with an error.
 api::Problem dead_leader(const Observation& seen, const PodView& leader) {
   const VolumeRoom room = room_of(seen, leader.ordinal);
@@ -40,25 +38,24 @@ api::Problem dead_leader(const Observation& seen, const PodView& leader) {
     return entry.first != leader.ordinal && entry.second.ready &&
            room_of(seen, entry.first) != VolumeRoom::Full;
   });
-  const std::string cause =
-      room == VolumeRoom::Full
-          ? fmt::format("Its volume {} is full, so it can write no audit log.", claim_of(leader))
-          : fmt::format(
-                "It can probably write no audit log (kubectl logs {} -c openbao). Check the "
-                "devices of spec.audit, and whether its volume {} is full.",
-                leader.name,
-                claim_of(leader));
-  const std::string way_out =
-      others ? fmt::format("Let another server lead: {}. ", away_from(seen, leader))
-             : std::string();
-  return {
+  const bool full = room == VolumeRoom::Full;
+  Ways ways;
+  if (others) {
+    ways.push_back(way::delete_pods({leader.name}, "To let another server lead"));
+  }
+  return degrading(
       "LeaderCannotServe",
-      fmt::format("{} leads and answers every request with an error. {} {}{}",
+      fmt::format("The leader {} fails every request, {}.",
                   leader.name,
-                  cause,
-                  way_out,
-                  room == VolumeRoom::Full ? kMakeRoom
-                                           : "If the volume is full, raise spec.storage.size.")};
+                  full ? fmt::format("because its volume {} is too full for the audit log",
+                                     claim_of(leader))
+                       : "probably because it cannot write to an audit device"),
+      joined(std::move(ways),
+             full ? ways_to_make_room()
+                  : Ways{way::read_log(leader.name),
+                         way::edit("spec.audit", "If a device is wrong"),
+                         way::edit("spec.storage.size", "If its volume is full")}),
+      {leader.name});
 }
 
 }  // namespace
@@ -96,11 +93,9 @@ HandOverDecision decide_hand_over(const Observation& seen) {
     quorum.member(pod.name).stays &= pod.ready && room_of(seen, ordinal) < VolumeRoom::NearlyFull;
   }
   if (is_hopeless(quorum, servers::Change::StepDown, leader.name)) {
-    return {
-        false,
-        fmt::format("{} goes on leading, because too few of the other servers are Ready, caught "
-                    "up and have room.",
-                    leader.name)};
+    return {false,
+            fmt::format("{} still leads, because too few others are Ready and have room.",
+                        leader.name)};
   }
   return {true, {}};
 }
@@ -117,25 +112,28 @@ std::vector<api::Problem> room_troubles(const Observation& seen, const std::stri
     }
     const VolumeRoom room = room_of(seen, ordinal);
     if (room == VolumeRoom::Full) {
-      full.push_back(claim_of(pod));
+      full.push_back(pod.name);
     } else if (room == VolumeRoom::NearlyFull) {
-      nearly.push_back(claim_of(pod));
+      nearly.push_back(pod.name);
     }
   }
   if (!full.empty()) {
-    found.push_back(
-        {"VolumeFull",
-         fmt::format("Less than 5 % is free on volume {}. A server whose volume is full "
-                     "answers every request with an error. {}{}{}",
-                     listed(full),
-                     why_not,
-                     why_not.empty() ? "" : " ",
-                     kMakeRoom)});
+    found.push_back(degrading(
+        "VolumeFull",
+        fmt::format(
+            "Less than 5 % is free on the volume of {}, and a full volume fails every request.{}{}",
+            some_of(full),
+            why_not.empty() ? "" : " ",
+            why_not),
+        ways_to_make_room(),
+        full));
   }
   if (!nearly.empty()) {
     found.push_back(
-        {"VolumeNearlyFull",
-         fmt::format("Less than 10 % is free on volume {}. {}", listed(nearly), kMakeRoom)});
+        degrading("VolumeNearlyFull",
+                  fmt::format("Less than 10 % is free on the volume of {}.", some_of(nearly)),
+                  ways_to_make_room(),
+                  nearly));
   }
   return found;
 }

@@ -1,11 +1,11 @@
 #include "decide_storage.hpp"
 
 #include "../health/decide_trouble.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/api/read_replicas.hpp"
 #include "baokeeper/api/volumes/replacement.hpp"
-#include "baokeeper/base/manual.hpp"
 #include "baokeeper/base/quantity.hpp"
 
 #include <fmt/format.h>
@@ -23,8 +23,8 @@ std::string wanted_size(const api::Cluster& cluster) {
   return std::string(text_at(cluster.spec, schema::kSpec.storage.size));
 }
 
-StorageDecision report(Reason reason, std::string message) {
-  return {StorageDecisionKind::Report, std::move(reason), std::move(message), {}};
+StorageDecision report(Reason reason, std::string message, Ways ways) {
+  return {StorageDecisionKind::Report, std::move(reason), std::move(message), {}, std::move(ways)};
 }
 
 /// The claim asks for more than spec does.
@@ -47,14 +47,13 @@ StorageDecision decide_surplus(const api::Cluster& cluster,
   }
   const std::string& smallest = claim.capacity.empty() ? claim.request : claim.capacity;
   return report("StorageShrinkNotSupported",
-                fmt::format("The volume of PersistentVolumeClaim {0} has {1}, {3}.size "
-                            "asks for {2}. A volume cannot become smaller: set {3}.size "
-                            "to {1} or more. {4}",
-                            claim.name,
-                            smallest,
-                            size,
+                fmt::format("{}.size asks for {}, but a volume cannot shrink from {}: {}.",
                             field,
-                            way_to_new_volumes(cluster, claim)));
+                            size,
+                            smallest,
+                            claim.name),
+                {way::set(fmt::format("{}.size", field), smallest.c_str()),
+                 way_to_new_volumes(cluster, claim)});
 }
 
 }  // namespace
@@ -98,28 +97,26 @@ StorageDecision decide_storage(const api::Cluster& cluster,
     return {StorageDecisionKind::Grow, {}, {}, size};
   }
   if (other_class) {
-    return report("StorageClassChangeNotSupported",
-                  fmt::format("PersistentVolumeClaim {0} has storage class {1}, {3} asks "
-                              "for {2}. A volume keeps its class: set "
-                              "{3}.storageClassName to {1}. {4}",
-                              claim.name,
-                              claim.storage_class,
-                              storage_class,
-                              field,
-                              way_to_new_volumes(cluster, claim)));
+    return report(
+        "StorageClassChangeNotSupported",
+        fmt::format("{} asks for storage class {}, but a volume cannot leave its class {}: {}.",
+                    field,
+                    storage_class,
+                    claim.storage_class,
+                    claim.name),
+        {way::set(fmt::format("{}.storageClassName", field), claim.storage_class.c_str()),
+         way_to_new_volumes(cluster, claim)});
   }
   if (*requested > *wanted) {
     return decide_surplus(cluster, claim, size, *wanted, *requested, field);
   }
   if (claim.resize_failed) {
-    return report("StorageResizeFailed",
-                  fmt::format("The volume of PersistentVolumeClaim {0} has {1} and cannot become "
-                              "as large as {2}; kubectl describe pvc {0} says why. Set "
-                              "{3}.size to what it can have; {1} will do.",
-                              claim.name,
-                              claim.capacity,
-                              size,
-                              field));
+    return report(
+        "StorageResizeFailed",
+        fmt::format(
+            "The storage provider cannot grow {} from {} to {}.", claim.name, claim.capacity, size),
+        {way::set(fmt::format("{}.size", field), claim.capacity.c_str()),
+         way::repair("pvc/" + claim.name, "Its Events say why")});
   }
   if (claim.resize_needs_restart && pod != nullptr && !pod_trouble(*pod, now).empty()) {
     return {StorageDecisionKind::Remount,
@@ -131,24 +128,24 @@ StorageDecision decide_storage(const api::Cluster& cluster,
   }
   if (claim.resize_needs_restart) {
     return report("StorageRestartRequired",
-                  fmt::format("The file system of PersistentVolumeClaim {} grows when its pod "
-                              "starts again: set spec.runtime.restartAt to a new value, and the "
-                              "servers restart one by one.",
-                              claim.name));
+                  fmt::format("A restart of the servers is needed to grow the file system of {}.",
+                              claim.name),
+                  {way::restart()});
   }
   return {};
 }
 
-std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim) {
+api::WayOut way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim) {
   if (claim.name.starts_with("data-" + api::read_set_name(cluster) + "-")) {
-    return "Or set spec.readReplicas.replicas to 0 and back, for new volumes.";
+    return way::set(
+        "spec.readReplicas.replicas", 0, "Or, for new volumes; set it back once they have left");
   }
   if (api::has_no_votes(cluster)) {
-    return fmt::format("Or give the standby new volumes: {}.",
-                       manual_page("docs/operations/volumes.md#standbys-and-read-replicas"));
+    return way::repair({},
+                       "Or, for new volumes, delete the StatefulSet with --cascade=orphan, and "
+                       "then one PVC at a time while the standby follows its primary");
   }
-  return fmt::format("Or move to new volumes: {}.",
-                     api::replace_command(cluster.key.namespace_, cluster.key.name));
+  return way::replace({}, "Or, to move the data to new volumes");
 }
 
 std::string way_without_leader(const api::Cluster& cluster) {

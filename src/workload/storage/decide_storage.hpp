@@ -3,6 +3,8 @@
 // mistake can be taken back as long as nobody has met it.
 #pragma once
 
+#include "../ways.hpp"
+
 #include "baokeeper/base/reason.hpp"
 #include "baokeeper/workload/observation.hpp"
 
@@ -23,6 +25,7 @@ struct StorageDecision {
   Reason reason;
   std::string message;
   std::string size;
+  Ways ways{};
 };
 
 /// `pod`: the one that mounts the volume, or nullptr. `field`: what messages call the block.
@@ -35,8 +38,8 @@ StorageDecision decide_storage(const api::Cluster& cluster,
 /// The Ready pods of both colours whose PVC or files a person deleted.
 std::vector<PodView> pods_losing_volumes(const Observation& seen);
 
-/// A sentence on how the server of `claim` gets a volume as spec says.
-std::string way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);
+/// How the server of `claim` gets a volume as spec says.
+api::WayOut way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);
 
 /// A sentence on how servers that cannot write any more get such volumes.
 std::string way_without_leader(const api::Cluster& cluster);

@@ -3,6 +3,7 @@
 #include "../objects/live_set.hpp"
 #include "../objects/write_object.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/audit_storage.hpp"
 #include "baokeeper/api/names.hpp"
@@ -45,12 +46,14 @@ async::Task<void> grow_audit_claim(Pass& pass, kube::Object claim, std::string s
                fmt::format("PersistentVolumeClaim {} grows to {}.", name, size));
   } else if (written.is(ErrorKind::Invalid) || written.is(ErrorKind::Forbidden)) {
     // The API refuses a smaller size, so this cannot be taken back and must not block Ready.
-    pass.problem("StorageResizeNotSupported",
-                 fmt::format("PersistentVolumeClaim {} could not grow to {} for "
-                             "spec.auditFileStorage.size: {} Allow expansion in its storage class.",
-                             name,
-                             size,
-                             written.error().message));
+    pass.problem(degrading(
+        "StorageResizeNotSupported",
+        fmt::format(
+            "Kubernetes refuses to grow {} to {}. Allow volume expansion in its storage class.",
+            name,
+            size),
+        {way::repair("pvc/" + name)},
+        {name}));
     pass.poll_after(std::chrono::minutes{5});
   } else {
     pass.failed(written.error(), "PersistentVolumeClaim " + name + " could not be changed");
@@ -116,12 +119,14 @@ async::Task<Next> step_audit_claims(Pass& pass) {
       break;
     }
     if (other_class && !has_class.empty()) {
-      pass.problem("StorageClassChangeNotSupported",
-                   fmt::format("PersistentVolumeClaim {0} has storage class {1}, and a PVC keeps "
-                               "its class: set spec.auditFileStorage.storageClassName back to {1}.",
-                               kube::key_of(claim).name,
-                               has_class),
-                   true);
+      pass.problem(stalling(
+          "StorageClassChangeNotSupported",
+          fmt::format("spec.auditFileStorage asks for another storage class, but a volume cannot "
+                      "leave its class {}: {}.",
+                      has_class,
+                      kube::key_of(claim).name),
+          {way::set("spec.auditFileStorage.storageClassName", kube::json::string(has_class))},
+          {kube::key_of(claim).name}));
       break;
     }
     if (bound && size && has && *has < *size) {

@@ -131,7 +131,7 @@ async::Task<std::string> hand_over(Pass& pass, PodView leader) {
                            leader.name));
     co_return std::string();
   }
-  co_return fmt::format("{} goes on leading, because {}.",
+  co_return fmt::format("{} still leads, because {}.",
                         leader.name,
                         outcome == HandOver::Refused
                             ? "the operator cannot log in or lacks the right"
@@ -171,7 +171,7 @@ async::Task<Next> step_room(Pass& pass) {
   }
   const auto troubles = room_troubles(after, why_not);
   for (const api::Problem& found : troubles) {
-    pass.problem(found.reason, found.message);
+    pass.problem(found);
   }
   if (leader_fails_clients(pass.observe())) {
     pass.facts.unserved = troubles.front().message;

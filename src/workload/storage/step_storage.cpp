@@ -6,13 +6,13 @@
 #include "../read_again.hpp"
 #include "../rollout/restart_pod.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "decide_room.hpp"
 #include "decide_storage.hpp"
 
 #include "baokeeper/api/names.hpp"
 #include "baokeeper/api/operation.hpp"
 #include "baokeeper/api/read_replicas.hpp"
-#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/edited_volumes.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -27,7 +27,7 @@ namespace {
 using StorageDecisionKind = StorageDecision::Kind;
 
 /// Going back to the old size is no way out for voters whose volumes are full.
-std::string way_without_expansion(Pass& pass, const ClaimView& claim, std::string_view field) {
+Ways ways_without_expansion(Pass& pass, const ClaimView& claim, std::string_view field) {
   const Observation& seen = pass.observe();
   const bool votes = !api::has_no_votes(pass.cluster) &&
                      std::ranges::any_of(seen.claims, [&claim](const auto& entry) {
@@ -36,16 +36,16 @@ std::string way_without_expansion(Pass& pass, const ClaimView& claim, std::strin
   const bool full = std::ranges::any_of(seen.pods, [&seen](const auto& entry) {
     return room_of(seen, entry.first) == VolumeRoom::Full;
   });
+  const api::WayOut recover =
+      way::recover("Only if full volumes leave no leader, to copy the data to larger ones");
   if (votes && pass.facts.leaderless) {
-    return way_without_leader(pass.cluster);
+    return {recover};
   }
   if (votes && full) {
-    return fmt::format("Move to new volumes: {}. {}",
-                       api::replace_command(pass.cluster.key.namespace_, pass.cluster.key.name),
-                       way_without_leader(pass.cluster));
+    return {way::replace({}, "To move the data to larger volumes"), recover};
   }
-  return fmt::format(
-      "Set {}.size back to {}. {}", field, claim.request, way_to_new_volumes(pass.cluster, claim));
+  return {way::set(fmt::format("{}.size", field), claim.request.c_str()),
+          way_to_new_volumes(pass.cluster, claim)};
 }
 
 /// Why the API server did not take the request, and what to do.
@@ -55,23 +55,30 @@ void tell_refusal(Pass& pass,
                   std::string_view field,
                   Error error) {
   if (wanted.kind == StorageDecisionKind::TakeBack) {
-    pass.problem("StorageShrinkNotSupported",
-                 fmt::format("PersistentVolumeClaim {0} asks for {1}, its volume has {2}, and this "
-                             "Kubernetes does not let it ask for less: {3} Kubernetes 1.32 and "
-                             "later do. The server goes on with the volume that it has.",
-                             claim.name,
-                             claim.request,
-                             claim.capacity,
-                             error.message),
-                 true);
+    pass.problem(stalling(
+        "StorageShrinkNotSupported",
+        fmt::format("Kubernetes before 1.32 cannot take back the request for {} of {}. The server "
+                    "goes on with {}.",
+                    claim.request,
+                    claim.name,
+                    claim.capacity),
+        {way_to_new_volumes(pass.cluster, claim),
+         way::set(fmt::format("{}.size", field), claim.request.c_str(), "Or, to keep the request")},
+        {claim.name}));
   } else {
-    pass.problem("StorageResizeNotSupported",
-                 fmt::format("PersistentVolumeClaim {} could not grow to {}: {} {}",
-                             claim.name,
-                             wanted.size,
-                             as_sentence(error.message),
-                             way_without_expansion(pass, claim, field)),
-                 true);
+    // The API server's words begin with the name of the PVC, which would keep several from sharing
+    // a sentence.
+    constexpr std::string_view kRefused = "is forbidden: ";
+    const auto at = error.message.find(kRefused);
+    pass.problem(stalling(
+        "StorageResizeNotSupported",
+        fmt::format(
+            "Kubernetes refuses to grow {} to {}: {}",
+            claim.name,
+            wanted.size,
+            excerpt(error.message.substr(at == std::string::npos ? 0 : at + kRefused.size()), 150)),
+        ways_without_expansion(pass, claim, field),
+        {claim.name}));
   }
   pass.poll_after(std::chrono::minutes{5});
 }
@@ -177,20 +184,24 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
   }
   const auto& green = pass.observe().green.pods;
   const auto lasts = [](const auto& pod) { return pod.second.ready && !pod.second.loses_volume; };
-  const auto* way =
-      !green.empty() && std::ranges::all_of(green, lasts)
-          ? "Let the new servers take over. If they cannot, roll back and raise spec.replicas to "
-            "3. "
-          : "Roll back any upgrade or replacement that waits, and raise spec.replicas to 3. ";
-  pass.problem(
-      "VolumeBeingDeleted",
-      fmt::format("Somebody deleted the PVC or the files of {}. Such a server loses its data when "
-                  "its pod ends, so drains wait. Take a backup now (bao operator raft snapshot "
-                  "save). {}Delete one such pod at a time, and only while \"bao operator raft "
-                  "list-peers\" shows three or more voters, all of them Ready{}.",
-                  fmt::join(names, ", "),
-                  std::max(pass.observe().pods.size(), green.size()) < 3 ? way : "",
-                  stale ? " or with only an old cache" : ""));
+  Ways ways{way::run_bao("operator raft snapshot save backup.snap", "First, to have a backup")};
+  if (std::max(pass.observe().pods.size(), green.size()) < 3) {
+    ways.push_back(!green.empty() && std::ranges::all_of(green, lasts)
+                       ? way::wait("If the new servers can take over")
+                       : way::repair({}, "Roll back any upgrade or replacement that waits"));
+    ways.push_back(way::set("spec.replicas", 3, "To have enough servers to copy the data from"));
+  }
+  ways.push_back(way::delete_pods(
+      {names.front()},
+      fmt::format(
+          "One pod at a time, and only while there are three or more voters, all of them Ready{}",
+          stale ? " or only waiting for a restart" : "")));
+  pass.problem(degrading("VolumeBeingDeleted",
+                         fmt::format("Somebody deleted the PVC or the files of {}. Such a server "
+                                     "loses its data when its pod ends, so drains wait.",
+                                     some_of(names)),
+                         std::move(ways),
+                         names));
 }
 
 bool replaces_all_volumes(const api::Cluster& cluster) {
@@ -223,9 +234,11 @@ async::Task<void> keep_volumes(Pass& pass,
       continue;  // it is about to be deleted
     }
     if (!of_voters && pod->second.loses_volume && !pod->second.deleting) {
-      pass.problem("VolumeBeingDeleted",
-                   "Somebody deleted the files of read replica " + pod->second.name +
-                       ". Delete its pod, and it rejoins.");
+      const std::string& name = pod->second.name;
+      pass.problem(degrading("VolumeBeingDeleted",
+                             fmt::format("Somebody deleted the files of read replica {}.", name),
+                             {way::delete_pods({name}, "To let it join again")},
+                             {name}));
     }
     StorageDecision decision =
         decide_storage(asking, claim, pod == set.pods.end() ? nullptr : &pod->second, now, field);
@@ -238,7 +251,11 @@ async::Task<void> keep_volumes(Pass& pass,
       co_await try_restart(pass, api::Action::Repair, pod->second, std::move(decision.message));
     } else if (decision.kind == StorageDecisionKind::Report) {
       const bool needs_edit = decision.reason.blocks_ready();
-      pass.problem(std::move(decision.reason), std::move(decision.message), needs_edit);
+      pass.problem({.reason = decision.reason,
+                    .message = decision.message,
+                    .needs_person = needs_edit,
+                    .ways = decision.ways,
+                    .subjects = {claim.name}});
     }
   }
 }

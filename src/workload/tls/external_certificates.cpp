@@ -1,6 +1,7 @@
 #include "external_certificates.hpp"
 
 #include "../secrets.hpp"
+#include "../ways.hpp"
 #include "certificate_names.hpp"
 
 #include "baokeeper/api/names.hpp"
@@ -22,14 +23,21 @@ struct Found {
 };
 
 /// A cluster whose certificate is awaited, or serves in spite of this, goes on.
-void say(Pass& pass, Reason reason, std::string message) {
+void say(Pass& pass, Reason reason, std::string message, const std::string& secret) {
   CertificateMemory& memory = pass.memory.tls.certificates;
   if (memory.trouble_reason.empty()) {
     memory.trouble_reason = reason;
     memory.trouble_message = message;
   }
   const bool stuck = !pass.tls.ready && reason != "TLSSecretMissing";
-  pass.problem(std::move(reason), std::move(message), stuck);
+  Ways ways{way::repair("secret/" + secret)};
+  if (!pass.tls.ready) {
+    ways.push_back(way::edit("spec.tls", "If the certificate is right and spec is not"));
+  }
+  pass.problem({.reason = std::move(reason),
+                .message = std::move(message),
+                .needs_person = stuck,
+                .ways = std::move(ways)});
 }
 
 /// Both Secrets, or nothing, and it was said what is missing.
@@ -50,14 +58,17 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
   if (!chain || !key || !beside || !trusted) {
     say(pass,
         "TLSSecretMissing",
-        fmt::format("spec.tls.mode is External: make Secret {} with the keys tls.crt, tls.key and "
-                    "ca.crt, and Secret {} with the key ca.crt. Missing: {}.",
-                    server,
-                    authority,
-                    !chain    ? "tls.crt of the first"
-                    : !key    ? "tls.key of the first"
-                    : !beside ? "ca.crt of the first"
-                              : "ca.crt of the second"));
+        chain && key && beside
+            ? fmt::format(
+                  "spec.tls.mode is External, so the servers need Secret {} with the key ca.crt.",
+                  authority)
+            : fmt::format("spec.tls.mode is External, so the servers need Secret {} with tls.crt, "
+                          "tls.key and ca.crt. It lacks {}.",
+                          server,
+                          !chain ? "tls.crt"
+                          : !key ? "tls.key"
+                                 : "ca.crt"),
+        chain && key && beside ? authority : server);
     co_return std::nullopt;
   }
   co_return Found{chain->reveal(), trusted->reveal(), beside->reveal(), std::move(*key)};
@@ -134,16 +145,12 @@ void note_issuer_validity(Pass& pass, const EndingIssuer& issuer) {
   say(pass,
       over ? Reason("TLSAuthorityExpired") : Reason("TLSAuthorityExpiring"),
       fmt::format(
-          "The CA \"{}\", between tls.crt and ca.crt of Secret {}, {} at {}: {} the "
-          "servers. Put a chain that lives longer into Secrets {} and {}; the operator does "
-          "not renew it, because spec.tls.mode is External.",
-          issuer.certificate.subject,
-          issuer.secret,
+          "The CA of the servers' certificate, {}, {} at {}. Put a new chain into Secret {}.",
+          excerpt(issuer.certificate.subject, 70, ""),
           over ? "expired" : "expires",
           format_rfc3339(issuer.certificate.not_after),
-          over ? "clients refuse" : "from then on clients refuse",
-          api::tls_server_secret_name(pass.cluster),
-          api::tls_ca_name(pass.cluster)));
+          issuer.secret),
+      issuer.secret);
 }
 
 void note_validity(Pass& pass, const pki::Certificate& certificate) {
@@ -153,17 +160,19 @@ void note_validity(Pass& pass, const pki::Certificate& certificate) {
   if (now >= certificate.not_after) {
     say(pass,
         "TLSCertificateExpired",
-        fmt::format("tls.crt of Secret {} expired at {}: clients refuse the servers. Put a new one "
-                    "there; the servers load it within a minute.",
+        fmt::format("The certificate in Secret {} expired at {}, so clients refuse the servers. "
+                    "Put a new one there.",
                     name,
-                    end));
+                    end),
+        name);
   } else if (certificate.not_after - now < kRenewalNotice) {
     say(pass,
         "TLSCertificateExpiring",
-        fmt::format("tls.crt of Secret {} expires at {}. Put a new one there before; the operator "
-                    "does not renew it, because spec.tls.mode is External.",
+        fmt::format("The certificate in Secret {} expires at {}, and the operator does not renew "
+                    "it. Put a new one there.",
                     name,
-                    end));
+                    end),
+        name);
   }
 }
 
@@ -192,10 +201,10 @@ async::Task<void> look_at_external(Pass& pass) {
   if (const std::string why = unusable(*found, pass.cluster, judged_at); !why.empty()) {
     say(pass,
         "TLSSecretInvalid",
-        fmt::format("Secret {} cannot be used: {}. Servers that run go on; none is started or "
-                    "restarted.",
+        fmt::format("No server can start with Secret {}: {}",
                     api::tls_server_secret_name(pass.cluster),
-                    why));
+                    excerpt(why, 190)),
+        api::tls_server_secret_name(pass.cluster));
     co_return;
   }
   if (memory.ca_pem == nullptr || *memory.ca_pem != found->authority) {
@@ -230,11 +239,10 @@ async::Task<void> look_at_external(Pass& pass) {
   if (const std::string names = missing_names(certificate.value(), pass.cluster); !names.empty()) {
     say(pass,
         "TLSNamesMissing",
-        fmt::format(
-            "tls.crt of Secret {} lacks names that clients use: {}. Put a certificate there "
-            "that has them.",
-            api::tls_server_secret_name(pass.cluster),
-            names));
+        fmt::format("The certificate in Secret {} lacks names that clients use: {}",
+                    api::tls_server_secret_name(pass.cluster),
+                    excerpt(names, 190)),
+        api::tls_server_secret_name(pass.cluster));
   }
   note_ends();
 }

@@ -4,6 +4,7 @@
 #include "../health/active_server.hpp"
 #include "../seal/startup_secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 
 #include "baokeeper/api/acme.hpp"
 #include "baokeeper/async/deadline.hpp"
@@ -64,18 +65,14 @@ async::Task<Next> step_acme(Pass& pass) {
     pass.poll_after(kNextQuestion);
   }
   if (pass.debounce(kMissing, missing ? acme->domains.front() : "", kPatience)) {
-    pass.problem(
+    pass.problem(stalling(
         kMissing,
-        fmt::format("The ACME directory has issued no certificate for {0}, so clients cannot "
-                    "connect. It has to reach port 443 of that name, which must lead to "
-                    "Service {1}-acme, and the servers have to reach {2}. The reason: "
-                    "kubectl -n {3} logs {4} -c openbao | grep acme",
+        fmt::format("Clients cannot connect, because ACME has issued no certificate for {}. Port "
+                    "443 of that name must lead to Service {}-acme.",
                     acme->domains.front(),
-                    pass.cluster.key.name,
-                    acme->directory,
-                    pass.cluster.key.namespace_,
-                    leader->name),
-        true);
+                    pass.cluster.key.name),
+        {way::read_log(leader->name),
+         way::repair({}, fmt::format("The servers must also reach {}", acme->directory))}));
   }
   co_return Next::Continue;
 }

@@ -5,6 +5,7 @@
 #include "../report/measure.hpp"
 #include "../secrets.hpp"
 #include "../steps.hpp"
+#include "../ways.hpp"
 #include "certificate_names.hpp"
 #include "external_certificates.hpp"
 
@@ -27,7 +28,12 @@ constexpr Reason kExpiring = "TLSAuthorityExpiring";
 void trouble(Pass& pass, Reason reason, std::string message) {
   pass.memory.tls.certificates.trouble_reason = reason;
   pass.memory.tls.certificates.trouble_message = message;
-  pass.problem(std::move(reason), std::move(message), true);
+  const std::string secret = "secret/" + api::tls_ca_name(pass.cluster);
+  pass.problem(stalling(
+      std::move(reason),
+      std::move(message),
+      {way::repair(secret, "To keep a CA of your own, put it into the keys ca.crt and ca.key"),
+       way::remove(secret, "To have a new CA made, which clients then have to trust")}));
 }
 
 async::Task<std::optional<pki::KeyPair>> make_authority(Pass& pass) {
@@ -53,21 +59,19 @@ std::optional<pki::KeyPair> parse_authority(Pass& pass, const kube::Object& secr
   const std::string name = api::tls_ca_name(pass.cluster);
   auto certificate = secret_value(secret, "ca.crt");
   if (!certificate) {
-    trouble(pass,
-            "TLSSecretInvalid",
-            fmt::format("Secret {} has no key \"ca.crt\". Put the CA certificate back, or delete "
-                        "the Secret to have a new CA made.",
-                        name));
+    trouble(
+        pass,
+        "TLSSecretInvalid",
+        fmt::format("Secret {} has no ca.crt, so the operator cannot issue certificates.", name));
     return std::nullopt;
   }
   const auto parsed = pki::parse_certificate(certificate->reveal());
   if (!parsed || !parsed->is_authority) {
-    trouble(
-        pass,
-        "TLSSecretInvalid",
-        fmt::format("Key \"ca.crt\" of Secret {} is not a CA certificate in PEM. Put it back, or "
-                    "delete the Secret to have a new CA made.",
-                    name));
+    trouble(pass,
+            "TLSSecretInvalid",
+            fmt::format("ca.crt of Secret {} is not a CA certificate in PEM, so the operator "
+                        "cannot issue certificates.",
+                        name));
     return std::nullopt;
   }
   pki::KeyPair authority{certificate->reveal(), {}};
@@ -75,19 +79,14 @@ std::optional<pki::KeyPair> parse_authority(Pass& pass, const kube::Object& secr
   if (!key || !pki::key_belongs_to(authority.certificate_pem, *key)) {
     trouble(pass,
             "TLSSecretInvalid",
-            fmt::format("Key \"ca.key\" of Secret {} is missing, not a private key in PEM, or not "
-                        "the key of \"ca.crt\". Certificates stay as they are until it is put "
-                        "back; delete the Secret to have a new CA made.",
+            fmt::format("ca.key of Secret {} is missing or not the key of ca.crt, so the operator "
+                        "cannot issue certificates.",
                         name));
     return authority;
   }
   authority.key_pem = std::move(*key);
   return authority;
 }
-
-constexpr std::string_view kHowToReplace =
-    "delete the Secret to have a new CA made (clients have to trust its ca.crt), or put a CA that "
-    "lives longer into its keys \"ca.crt\" and \"ca.key\"";
 
 /// A CA that cannot sign any more, or soon, and is not ours to renew.
 void note_end(Pass& pass, pki::KeyPair& authority, WallTime not_after) {
@@ -96,20 +95,17 @@ void note_end(Pass& pass, pki::KeyPair& authority, WallTime not_after) {
   if (now >= not_after) {
     trouble(pass,
             "TLSAuthorityExpired",
-            fmt::format("The CA in Secret {} expired at {}: clients refuse the servers. To end "
-                        "this, {}.",
+            fmt::format("The CA in Secret {} expired at {}, so clients refuse the servers.",
                         name,
-                        format_rfc3339(not_after),
-                        kHowToReplace));
+                        format_rfc3339(not_after)));
     authority.key_pem = {};  // what it would sign is worth nothing
   } else if (not_after - now < kNotice) {
     trouble(pass,
             kExpiring,
-            fmt::format("The CA in Secret {} expires at {}. The operator did not make it and does "
-                        "not renew it. Before then, {}.",
+            fmt::format("The CA in Secret {} expires at {}. The operator did not make it, and does "
+                        "not renew it.",
                         name,
-                        format_rfc3339(not_after),
-                        kHowToReplace));
+                        format_rfc3339(not_after)));
   }
 }
 

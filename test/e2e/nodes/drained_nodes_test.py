@@ -24,7 +24,7 @@ class DrainedNodes(WorkersStory):
                 self.assertEqual(self.drain(worker).wait(), 0)
                 until(
                     "status to say why the server waits",
-                    lambda: "waits for a node" in vault.condition("Degraded").get("message", ""),
+                    lambda: "holding a majority" in vault.condition("Degraded").get("message", ""),
                     180,
                     1,
                     places,

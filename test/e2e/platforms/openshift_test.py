@@ -47,8 +47,8 @@ class OnOpenShift(WholeLifeStory):
 
     def test_a_fixed_user_is_refused_in_words(self):
         vault = self.cluster().create(1, securityContext={"runAsUser": 100})
-        said = vault.wait_condition("Degraded", "PodMissing", "True", 120)["message"]
-        self.assertIn("kubectl describe statefulset vault", said)
+        vault.wait_condition("Degraded", "PodMissing", "True", 120)
+        self.assertIn("Repair statefulset/vault", vault.ways_out("PodMissing"))
         self.assertIn("runAsUser 100", api.dump(api.items("Event", self.namespace)))
         vault.change(securityContext=None)
         vault.wait_running()

@@ -68,7 +68,7 @@ class SickPods(Story):
 
         def told():
             message = self.vault.condition("Restarting").get("message", "")
-            return message if "crashed since it got the changed template" in message else None
+            return message if "crashed with the new settings" in message else None
 
         message = until("the crash to be told", told, 240, last=self.vault.describe)
         self.assertIn(f"limit of {FOR_STANDBYS}: raise spec.resources.limits.memory", message)

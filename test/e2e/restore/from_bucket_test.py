@@ -164,7 +164,7 @@ class FromBucket(RestoreStory):
         self.kit.write_text(whole.replace(right, base64.b64encode(b"0123456789abcdef" * 2).decode()))
         self.apply_kit()
         found = new.wait_condition("Degraded", "RestoreFromFailed", "True", 180)
-        self.assertIn("needs another seal key", found["message"])
+        self.assertIn("seal key", found["message"])
         self.assertIn(f"{self.namespace}/old/", self.plugin("backups", "new"))
         self.kit.write_text(whole)
         self.apply_kit()
@@ -198,8 +198,8 @@ class FromBucket(RestoreStory):
 
         vault.sign_in(token)
         self.apply_kit()
-        found = vault.wait_condition("Degraded", "RestoredLoginMissing", "True", 180)
-        self.assertIn("create-login", found["message"])
+        vault.wait_condition("Degraded", "RestoredLoginMissing", "True", 180)
+        self.assertIn("CreateLogin", vault.ways_out("RestoredLoginMissing"))
         self.assertEqual(vault.read(vault.leader_endpoint(), "kept"), OLD)
 
         [listener] = [block for block in pages.yaml_blocks(MANUAL) if "allowGenerateRoot" in block]

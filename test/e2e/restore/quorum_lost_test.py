@@ -29,8 +29,8 @@ class QuorumLost(BackupStory):
             survivor, other = sorted(set(self.vault.servers()) - {leader})
             volume = self.vault.claims()[f"data-{survivor}"]["metadata"]["uid"]
             recovering.lose_volumes(self.vault, leader, other)
-            found = self.vault.wait_condition("Degraded", "QuorumLost", "True", 180)
-            self.assertIn("kubectl baokeeper recover vault", found["message"])
+            self.vault.wait_condition("Degraded", "QuorumLost", "True", 180)
+            self.assertIn("Recover", self.vault.ways_out("QuorumLost"))
 
             shown = self.recover()
             print(shown.stdout, shown.stderr, flush=True)

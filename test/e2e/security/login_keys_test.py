@@ -1,12 +1,10 @@
 """The API server signs with another key: logins go on, and clusters that cannot follow say so."""
 
-import os
 import subprocess
-import tempfile
 
 from dev import ROOT
 from dev.stage.cases.story import Story, main
-from dev.stage.clients import api, self_init
+from dev.stage.clients import api, plugin, self_init
 from dev.stage.waiting import until
 
 # What the operator could do in clusters that were made before it followed the keys.
@@ -71,28 +69,12 @@ class LoginKeys(Story):
         self.vault.wait_running()
         self.assertEqual(self.vault.stateful_set()["spec"]["template"], self.template, "the setting restarts the server")
 
-    def run_advice(self, message):
-        """What an administrator does: the command of the message, as it stands there."""
-        command = message.partition("with a token of your own: ")[2]
-        self.assertTrue(command, message)
-        server = self.earlier.server(0)
-        version = self.earlier.object()["spec"]["version"]
-        cache = os.environ.get("CLUSTER_CACHE", os.path.expanduser("~/.cache/cluster"))
-        with tempfile.NamedTemporaryFile("w", suffix=".crt") as ca:
-            ca.write(self.earlier.ca())
-            ca.flush()
-            subprocess.run(
-                ["sh", "-c", command],
-                check=True,
-                env={
-                    "PATH": f"{cache}/openbao-{version}:{os.environ['PATH']}",
-                    "BAO_ADDR": f"https://{server.address}:8200",
-                    "BAO_CACERT": ca.name,
-                    "BAO_TLS_SERVER_NAME": server.server_name,
-                    "BAO_TOKEN": self.administrator,
-                },
-            )
-        self.earlier.touch()
+    def run_advice(self, reason):
+        """What an administrator does: the way out that status names."""
+        self.assertEqual(self.earlier.ways_out(reason), ["CreateLogin"])
+        words = ("create-login", self.earlier.name, "-n", self.earlier.namespace)
+        done = plugin.run(*words, BAO_TOKEN=self.administrator)
+        self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
 
     def test_signing_key_changes(self):
         until("OpenBao to have today's keys", self.known_keys, 60)
@@ -104,12 +86,10 @@ class LoginKeys(Story):
         self.change_key("sign")
         self.check_login(2001)
 
-        # Nobody ran the command in time: now the keys are wanted, then the right.
+        # Nobody ran the command in time: it brings the keys and the right.
         self.earlier.touch()
-        found = self.earlier.wait_condition("Degraded", "OperatorLoginRefused", "True", 120)
-        self.run_advice(found["message"])
-        found = self.earlier.wait_condition("Degraded", "LoginKeysNotFollowed", "True", 120)
-        self.run_advice(found["message"])
+        self.earlier.wait_condition("Degraded", "OperatorLoginRefused", "True", 120)
+        self.run_advice("OperatorLoginRefused")
         until(
             "the earlier cluster to follow",
             lambda: self.earlier.condition("Degraded")["status"] == "False",

@@ -154,7 +154,7 @@ class NoHarm(LiveStory):
         self.create()
         with self.dropping(self.followers[0], "-p", "udp"):
             stays("every server in the Services", lambda: len(self.in_services()) == 3, 20, 0.1)
-            self.wait_message(f"UDP port 8201 from {self.followers[0]}")
+            self.wait_message(f"from {self.followers[0]} on UDP port 8201")
         until("the report to end", lambda: self.vault.condition("Degraded")["status"] == "False")
 
     def test_the_port_of_raft_and_the_datagrams_are_blocked(self):
@@ -186,7 +186,7 @@ class NoHarm(LiveStory):
                 self.assertEqual(self.call("PUT", "sys/storage/raft/remove-peer", {"server_id": removed}), 204)
                 until("it to leave the Services", lambda: self.in_services() == set(self.before) - {removed}, 60)
                 self.vault.touch()
-                self.wait_message(f"Delete PersistentVolumeClaim data-{removed} and pod {removed}")
+                self.wait_message(f"Raft no longer lists {removed}")
                 self.assertEqual(self.vault.condition("Degraded")["reason"], "ServerNotInCluster")
                 self.assertEqual(self.in_services(), set(self.before) - {removed})
             api.delete("PersistentVolumeClaim", self.namespace, f"data-{removed}")

@@ -35,7 +35,7 @@ class SickVolumes(LiveStory):
             file.seek(2 * PAGE)  # behind the two pages whose checksums bbolt verifies
             file.write(bytes(200 * PAGE))
         node.kill(server)
-        self.assertNotIn("goroutine", self.wait_told("last words: panic: "))
+        self.assertNotIn("goroutine", self.wait_told(": panic: "))
 
     def test_full_volumes_that_cannot_grow(self):
         self.new_volumes_have("96m")
@@ -51,7 +51,8 @@ class SickVolumes(LiveStory):
         until("writes to fail", lambda: not self.vault.write(leader, "large", "x" * 200_000))
         self.new_volumes_have("256m")
         self.vault.change(storage={"size": "256Mi"})
-        self.wait_told("spec.storage.size: kubectl baokeeper recover vault")
+        advised = lambda: self.vault.ways_out("StorageResizeNotSupported")[:1] == ["Recover"]
+        until("the advice to recover", advised, 240, 1, last=self.vault.describe)
         self.wait_told("No server leads")
         self.vault.change(storage={"replace": {"request": "in vain"}})
         failed = self.vault.wait_condition("ReplacingVolumes", "ReplacementFailed", "False", 300)

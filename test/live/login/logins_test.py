@@ -200,9 +200,10 @@ class Logins(RestoreStory):
         west.delete()
         west.wait_gone()
         vault.change(standby=None)
-        said = self.wait_said(vault, "Degraded", "LoginTrustsStranger")["message"]
+        self.wait_said(vault, "Degraded", "LoginTrustsStranger")
+        ways = vault.ways_out("LoginTrustsStranger")
         for mount in ("jwt-site-west", "jwt-site-west-configuration"):
-            self.assertIn(f"bao auth disable {mount},", said)
+            self.assertIn(f"RunBao auth disable {mount}", ways)
             self.must(vault, "DELETE", f"sys/auth/{mount}")
         self.wait_said(vault, "Degraded", "Reconciling")
 

@@ -138,7 +138,8 @@ class Votes(StoreStory):
         call(path, {"policy": "\n".join(line for line in policy.splitlines() if "raft/promote" not in line)})
         demote(other)
         message = vault.wait_condition("Ready", "VotersMissing", "False", 120)["message"]
-        until("the command", lambda: f"bao operator raft promote {other}" in vault.describe(), 60, last=lambda: message)
+        advised = lambda: f"RunBao operator raft promote {other}" in vault.ways_out("VotersMissing")
+        until("the command", advised, 60, last=lambda: message)
         call("sys/storage/raft/promote", {"server_id": other})
         self.check_votes(vault)
 

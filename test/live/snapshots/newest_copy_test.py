@@ -282,8 +282,8 @@ class OneSite(BucketStory):
 
         self.apply(kit)
         message = self.wait_stopped(vault)
-        self.assertIn("needs another seal key: second", message)
-        self.assertIn(f"set spec.restoreFrom.snapshot to {first}", message)
+        self.assertIn("needs the seal key second", message)
+        self.assertIn(f'EditSpec spec.restoreFrom.snapshot "{first}"', vault.ways_out("RestoreFromFailed"))
         self.assertRegex(self.plugin(vault, "backups"), rf"second {re.escape(self.namespace)}/vault/")
         vault.change(restoreFrom={"snapshot": first})
         vault.wait_running(PATIENCE)

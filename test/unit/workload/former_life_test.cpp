@@ -28,17 +28,15 @@ TEST(FormerLife, OfTheSameStatefulSetIsGoneOnWith) {
 
 TEST(FormerLife, OfAnotherIsForAPersonToDecide) {
   const api::Cluster cluster = make_cluster(false);
-  EXPECT_EQ(
-      obstacle(cluster, {"9a193fe604dd8ef0"}),
-      "An earlier cluster of this name was upgraded blue-green and left volumes "
-      "(data-c-9a193fe604dd8ef0-0 and so on). The operator does not know which have the newest "
-      "data, so it starts nothing. If data-c-9a193fe604dd8ef0-0 has it, go on with it: "
-      "kubectl -n ns patch openbaocluster c --subresource=status --type=merge -p "
-      "'{\"status\":{\"blueGreen\":{\"phase\":\"Idle\",\"blueRevision\":"
-      "\"9a193fe604dd8ef0\"}}}'. If you need none of them, delete those "
-      "PersistentVolumeClaims.");
+  EXPECT_EQ(obstacle(cluster, {"9a193fe604dd8ef0"}),
+            "An earlier cluster was upgraded blue-green and left volumes "
+            "(data-c-9a193fe604dd8ef0-0), and the operator cannot tell which are the newest. "
+            "Delete those that you do not need. To go on with data-c-9a193fe604dd8ef0-0: "
+            "kubectl -n ns patch openbaocluster c --subresource=status --type=merge -p "
+            "'{\"status\":{\"blueGreen\":{\"phase\":\"Idle\",\"blueRevision\":"
+            "\"9a193fe604dd8ef0\"}}}'");
   EXPECT_THAT(obstacle(cluster, {"", "9a193fe604dd8ef0"}),
-              testing::HasSubstr("(data-c-0, data-c-9a193fe604dd8ef0-0 and so on)"));
+              testing::HasSubstr("(data-c-0 and data-c-9a193fe604dd8ef0-0)"));
 }
 
 }  // namespace former_life_test

@@ -1,5 +1,6 @@
 #include "../../../src/workload/bootstrap/decide_initialization.hpp"
 #include "observations.hpp"
+#include "ways_of.hpp"
 
 #include <gtest/gtest.h>
 
@@ -122,7 +123,7 @@ TEST(Initialization, ALostRootTokenIsSaidWithWhatToDo) {
   const auto decision = decide_initialization(seen, TokenSecret::Missing);
   EXPECT_EQ(decision.kind, InitializationDecisionKind::AskPerson);
   EXPECT_EQ(decision.reason, "RootTokenLost");
-  EXPECT_NE(decision.message.find("data-c-0"), std::string::npos);
+  EXPECT_EQ(ways_of(decision.ways).back(), "Delete pvc/data-c-0 pod/c-0");
 }
 
 TEST(Initialization, AKeptTokenIsVerifiedThenAccepted) {

@@ -1,4 +1,5 @@
 #include "../../../src/workload/login/decide_trust.hpp"
+#include "ways_of.hpp"
 
 #include "baokeeper/api/login/audience.hpp"
 #include "baokeeper/api/restore_from/recovery_login.hpp"
@@ -39,7 +40,7 @@ TEST(LoginTrust, ALabelMakesNoKeyOurs) {
   const auto found = strangers({"jwt-operator", "here", {pem("A"), labelled}});
   ASSERT_EQ(found.size(), 1U);
   EXPECT_THAT(found[0].message, HasSubstr("trusts 1 signing key"));
-  EXPECT_THAT(found[0].message, HasSubstr("create-login west"));
+  EXPECT_EQ(found[0].way_out.action, api::Remedy::CreateLogin);
 }
 
 TEST(LoginTrust, TheRecoveryKeyBelongsToOneMount) {
@@ -55,10 +56,10 @@ TEST(LoginTrust, KeysFromAUrlAreAStrangers) {
 
 TEST(LoginTrust, OnlyAMountThatNothingNeedsIsToBeDisabled) {
   const MountTrust lost{"jwt-operator-configuration", "lost", {pem("X")}};
-  EXPECT_THAT(strangers(lost).at(0).message,
-              HasSubstr("bao auth disable jwt-operator-configuration"));
+  EXPECT_EQ(ways_of({strangers(lost).at(0).way_out}).at(0),
+            "RunBao auth disable jwt-operator-configuration");
   const auto managed = strangers(lost, west(R"({"management": {"enabled": true}})"));
-  EXPECT_THAT(managed.at(0).message, HasSubstr("create-login"));
+  EXPECT_EQ(managed.at(0).way_out.action, api::Remedy::CreateLogin);
   EXPECT_TRUE(managed.at(0).is_managed);
 }
 

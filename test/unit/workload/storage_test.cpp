@@ -1,5 +1,6 @@
 #include "../../../src/workload/storage/decide_storage.hpp"
 #include "observations.hpp"
+#include "ways_of.hpp"
 
 #include <gtest/gtest.h>
 
@@ -31,7 +32,8 @@ TEST(Storage, GrowsAndIsSettledAtTheSameSize) {
 TEST(Storage, ALargerVolumeIsNamedWithItsSize) {
   const auto decision = decide_storage(make_cluster(true), claim("2Gi"));
   EXPECT_EQ(decision.reason, "StorageShrinkNotSupported");
-  EXPECT_NE(decision.message.find("set spec.storage.size to 2Gi"), std::string::npos);
+  EXPECT_EQ(ways_of(decision.ways),
+            (std::vector<std::string>{R"(EditSpec spec.storage.size "2Gi")", "Replace"}));
 }
 
 TEST(Storage, WhatWasAskedForByMistakeIsTakenBackToALittleMoreThanThereIs) {
@@ -48,7 +50,7 @@ TEST(Storage, WhatWasAskedForByMistakeIsTakenBackToALittleMoreThanThereIs) {
   mistyped.request = "1Ti";
   const auto smaller = decide_storage(make_cluster(true), mistyped);
   EXPECT_EQ(smaller.reason, "StorageShrinkNotSupported");
-  EXPECT_NE(smaller.message.find("set spec.storage.size to 2Gi"), std::string::npos);
+  EXPECT_EQ(smaller.ways.at(0), way::set("spec.storage.size", "2Gi"));
 }
 
 TEST(Storage, AClaimThatNeverHadAVolumeIsMadeAnew) {
@@ -79,24 +81,24 @@ TEST(Storage, AVolumeThatCannotGrowIsNamedWithWhatItHas) {
   failed.resize_failed = true;
   const auto decision = decide_storage(make_cluster(true), failed);
   EXPECT_EQ(decision.reason, "StorageResizeFailed");
-  EXPECT_NE(decision.message.find("512Mi will do"), std::string::npos);
+  EXPECT_EQ(decision.ways.at(0), way::set("spec.storage.size", "512Mi"));
 }
 
 TEST(Storage, AnotherClassIsNamedUnlessOneOfThemIsTheDefault) {
   const auto decision = decide_storage(asks_for("slow"), claim("1Gi"));
   EXPECT_EQ(decision.reason, "StorageClassChangeNotSupported");
-  EXPECT_NE(decision.message.find("storageClassName to fast"), std::string::npos);
+  EXPECT_EQ(decision.ways.at(0), way::set("spec.storage.storageClassName", "fast"));
   EXPECT_EQ(decide_storage(asks_for("fast"), claim("1Gi")).kind, StorageDecisionKind::Settled);
   EXPECT_EQ(decide_storage(asks_for("slow"), claim("1Gi", "")).kind, StorageDecisionKind::Settled);
   EXPECT_EQ(decide_storage(make_cluster(true), claim("1Gi")).kind, StorageDecisionKind::Settled);
 }
 
-TEST(Storage, AVolumeThatWaitsForItsPodNamesTheFieldThatRestartsIt) {
+TEST(Storage, AVolumeThatWaitsForItsPodAsksForARestart) {
   ClaimView waiting = claim("1Gi");
   waiting.resize_needs_restart = true;
   const auto decision = decide_storage(make_cluster(true), waiting);
   EXPECT_EQ(decision.reason, "StorageRestartRequired");
-  EXPECT_NE(decision.message.find("spec.runtime.restartAt"), std::string::npos);
+  EXPECT_EQ(decision.ways, Ways{way::restart()});
 }
 
 TEST(Storage, AServerThatIsFullStartsAgainWithTheLargerVolume) {

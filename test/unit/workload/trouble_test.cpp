@@ -1,13 +1,19 @@
 #include "../../../src/workload/health/decide_trouble.hpp"
 #include "observations.hpp"
+#include "ways_of.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/base/duration.hpp"
 
+#include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 namespace baokeeper::workload {
 namespace trouble_test {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
 
 std::vector<std::string> reasons(const Observation& seen) {
   std::vector<std::string> list;
@@ -28,9 +34,33 @@ TEST(Trouble, NobodyLeadsAndThePodsThatAreAwayAreNamed) {
     seen.servers.erase(ordinal);
   }
   ASSERT_EQ(reasons(seen), std::vector<std::string>{"QuorumLost"});
-  const std::string message = find_trouble(seen).front().message;
-  EXPECT_NE(message.find("c-0 (Unschedulable), c-1 (Unschedulable)"), std::string::npos) << message;
-  EXPECT_EQ(message.find("c-2"), std::string::npos) << message;
+  const api::Problem lost = find_trouble(seen).front();
+  EXPECT_EQ(lost.message, "No server leads, so nothing can be read or written. Away: c-0 and c-1.");
+  EXPECT_THAT(lost.subjects, ElementsAre("c-0", "c-1"));
+  EXPECT_THAT(ways_of(lost.ways), ElementsAre("BringBack pod/c-0", "Recover"));
+  EXPECT_NE(lost.ways.back().when, "");
+}
+
+TEST(Trouble, SealedServersNeedNoRecovery) {
+  Observation seen = healthy();
+  for (int ordinal : {0, 1}) {
+    seen.pods.at(ordinal).ready = seen.servers.at(ordinal).active = false;
+    seen.servers.at(ordinal).sealed = true;
+  }
+  ASSERT_THAT(reasons(seen), ElementsAre("ServerSealed", "QuorumLost"));
+  EXPECT_THAT(ways_of(find_trouble(seen).back().ways), ElementsAre("BringBack pod/c-0"));
+}
+
+TEST(Trouble, WaitingDoesNotHelpAMajorityOfEmptyVolumes) {
+  Observation seen = healthy();
+  for (int ordinal : {0, 1}) {
+    seen.pods.at(ordinal).ready = false;
+    seen.pods.at(ordinal).waits_for_name = true;
+    seen.servers.erase(ordinal);
+  }
+  ASSERT_THAT(reasons(seen), ElementsAre("QuorumLost"));
+  EXPECT_THAT(ways_of(find_trouble(seen).front().ways),
+              ElementsAre("Recover", "Delete pod/c-0 pod/c-1"));
 }
 
 TEST(Trouble, AReadyServerThatTheOperatorCannotHearMayLead) {
@@ -73,7 +103,7 @@ TEST(Trouble, AHungLeaderThatGotSigtermIsNamedAndNoRecoveryIsOffered) {
   ASSERT_EQ(reasons(seen), std::vector<std::string>{"NoLeaderElected"});
   const std::string message = find_trouble(seen).front().message;
   EXPECT_NE(message.find("data-c-0"), std::string::npos) << message;
-  EXPECT_EQ(message.find("recover"), std::string::npos) << message;
+  EXPECT_THAT(ways_of(find_trouble(seen).front().ways), ElementsAre("Delete pod/c-0 kill"));
 }
 
 TEST(Trouble, AClusterThatNeverLivedHasNoQuorumToLose) {
@@ -93,6 +123,21 @@ TEST(Trouble, ASealedServerIsNamedWithItsSecret) {
   EXPECT_NE(message.find("c-unseal-key"), std::string::npos);
 }
 
+TEST(Trouble, AKeyThatIsKnownToBeRightIsNotBlamed) {
+  Observation seen = healthy();
+  seen.servers.at(2).sealed = true;
+  kube::make_at(seen.cluster.status, {"workload"})["sealKeyFingerprint"] = "0123456789abcdef";
+  const api::Problem sealed = find_trouble(seen).at(0);
+  EXPECT_THAT(sealed.message, Not(HasSubstr("c-unseal-key")));
+  EXPECT_EQ(sealed.ways.at(0), way::delete_pods({"c-2"}));
+}
+
+TEST(Trouble, NorIsTheKeyOfAServerThatJoins) {
+  Observation seen = healthy();
+  seen.servers.at(2).sealed = true;
+  EXPECT_THAT(find_trouble(seen, {"c-2"}).at(0).message, Not(HasSubstr("key")));
+}
+
 TEST(Trouble, AnEmptyServerIsNotSealedItJoins) {
   Observation seen = healthy();
   seen.servers.at(2).sealed = true;
@@ -105,8 +150,60 @@ TEST(Trouble, APodThatIsNeverMadeIsAskedForAtTheStatefulSet) {
   seen.pods.erase(2);
   seen.servers.erase(2);
   ASSERT_EQ(reasons(seen), std::vector<std::string>{"PodMissing"});
-  EXPECT_NE(find_trouble(seen).front().message.find("kubectl describe statefulset c"),
-            std::string::npos);
+  EXPECT_THAT(ways_of(find_trouble(seen).front().ways), ElementsAre("Repair statefulset/c"));
+}
+
+TEST(Trouble, TheQuotaThatRefusesAPodIsNamed) {
+  Observation seen = healthy();
+  seen.pods.erase(2);
+  const auto quota =
+      [](const char* name, const char* resource, const char* used, const char* hard) {
+        kube::Object made;
+        kube::make_at(made, {"metadata"})["name"] = name;
+        kube::make_at(made, {"status", "used"})[resource] = used;
+        kube::make_at(made, {"status", "hard"})[resource] = hard;
+        return made;
+      };
+  std::vector quotas{quota("roomy", "pods", "2", "50"), quota("other", "secrets", "9", "9")};
+  EXPECT_FALSE(tightest_quota(quotas));
+  quotas.push_back(quota("team", "limits.memory", "2048Mi", "2Gi"));
+  const api::Problem missing = find_trouble(seen, {}, tightest_quota(quotas)).at(0);
+  EXPECT_EQ(
+      missing.message,
+      "The StatefulSet cannot create c-2. ResourceQuota team has nothing left of limits.memory.");
+  EXPECT_EQ(missing.ways.at(0).subject, "resourcequota/team");
+}
+
+TEST(PodTrouble, LostNodesShareASentenceAndOneThatAnswersIsNotToBeDeleted) {
+  const api::Problem lost = lost_nodes_problem({{"c-0", "a", {}, false}, {"c-1", "b", {}, true}});
+  EXPECT_EQ(lost.message,
+            "Nodes a and b, which run c-0 and c-1, have not responded since 1970-01-01T00:00:00Z.");
+  EXPECT_THAT(ways_of(lost.ways),
+              ElementsAre("BringBack node/a", "BringBack node/b", "Delete node/a"));
+}
+
+TEST(PodTrouble, AStorageClassThatWorksIsNotBlamedForALateVolume) {
+  Observation seen = healthy();
+  PodView& pod = seen.pods.at(2);
+  pod.waiting_reason = "Unschedulable";
+  pod.waiting_message = "pod has unbound immediate PersistentVolumeClaims.";
+  seen.claims = {{2, {.name = "data-c-2", .storage_class = "fast"}}};
+  EXPECT_THAT(ways_of(volume_awaited(pod, seen).value().ways),
+              ElementsAre("Repair pvc/data-c-2", "EditSpec spec.storage.storageClassName"));
+  seen.claims[0] = {.name = "data-c-0", .bound = true, .storage_class = "fast"};
+  EXPECT_THAT(ways_of(volume_awaited(pod, seen).value().ways), ElementsAre("Repair pvc/data-c-2"));
+}
+
+TEST(PodTrouble, AServerWhoseVolumeHasNoNodeGetsANewVolume) {
+  Observation seen = healthy();
+  PodView& pod = seen.pods.at(2);
+  pod.waiting_message =
+      "0/2 nodes are available: 2 node(s) had volume node affinity conflict. preemption: 0/2 nodes";
+  const api::Problem problem = unschedulable_problem(pod, {.name = "data-c-2"}, seen.cluster, seen);
+  EXPECT_EQ(
+      problem.message,
+      "No node can run c-2: 0/2 nodes are available: 2 node(s) had volume node affinity conflict.");
+  EXPECT_THAT(ways_of(problem.ways), ElementsAre("Replace c-2", "Repair pod/c-2"));
 }
 
 TEST(PodTrouble, SaysTheSameWhileTheBackOffGrows) {
@@ -116,11 +213,11 @@ TEST(PodTrouble, SaysTheSameWhileTheBackOffGrows) {
   pod.last_exit = 1;
   pod.waiting_reason = "CrashLoopBackOff";
   pod.waiting_message = "back-off 20s restarting failed container";
-  const auto first = pod_trouble_message(pod, pod_trouble(pod, {}));
+  const auto first = pod_problem(pod, pod_trouble(pod, {}));
   pod.waiting_reason.clear();
   pod.waiting_message.clear();
-  EXPECT_EQ(first, pod_trouble_message(pod, pod_trouble(pod, {})));
-  EXPECT_NE(first.find("kubectl logs c-0"), std::string::npos);
+  EXPECT_EQ(first, pod_problem(pod, pod_trouble(pod, {})));
+  EXPECT_EQ(first.ways.at(0), way::read_log("c-0"));
 }
 
 TEST(PodTrouble, EarlierCrashesDoNotExplainAServerThatRunsOn) {
@@ -142,12 +239,12 @@ TEST(PodTrouble, AnImageNamesTheFieldsThatItComesFrom) {
   pod.ready = false;
   pod.image = "example.org/openbao:2.6.2";
   pod.waiting_reason = "ImagePullBackOff";
-  EXPECT_NE(pod_trouble_message(pod, "ImagePullBackOff").find("spec.image and spec.version"),
-            std::string::npos);
+  EXPECT_THAT(ways_of(pod_problem(pod, "ImagePullBackOff").ways),
+              testing::IsSupersetOf({"EditSpec spec.version", "EditSpec spec.image"}));
   pod.waiting_image = "example.org/operator:1";
-  const auto of_init = pod_trouble_message(pod, "ImagePullBackOff");
-  EXPECT_NE(of_init.find("image example.org/operator:1"), std::string::npos);
-  EXPECT_NE(of_init.find("spec.initContainer.image"), std::string::npos);
+  const auto of_init = pod_problem(pod, "ImagePullBackOff");
+  EXPECT_NE(of_init.message.find("image example.org/operator:1"), std::string::npos);
+  EXPECT_EQ(of_init.ways.at(0).subject, "spec.initContainer.image");
 }
 
 TEST(PodTrouble, APodThatItsNodeEndedSaysWhy) {
@@ -156,8 +253,8 @@ TEST(PodTrouble, APodThatItsNodeEndedSaysWhy) {
   pod.failed = true;
   pod.waiting_reason = "Evicted";
   pod.waiting_message = "The node was low on resource: memory.";
-  EXPECT_EQ(pod_trouble_message(pod, pod_trouble(pod, {})),
-            "The node ended pod c-1: Evicted. The node was low on resource: memory.");
+  EXPECT_EQ(pod_problem(pod, pod_trouble(pod, {})).message,
+            "Kubernetes ended c-1 (Evicted): The node was low on resource: memory.");
 }
 
 TEST(PodTrouble, AServerWithoutMemorySaysItsLimitAndWhatToRaise) {
@@ -168,12 +265,12 @@ TEST(PodTrouble, AServerWithoutMemorySaysItsLimitAndWhatToRaise) {
   pod.end_reason = "OOMKilled";
   pod.memory_limit = "24Mi";
   EXPECT_EQ(pod_trouble(pod, {}), "OOMKilled");
-  const auto told = pod_trouble_message(pod, "OOMKilled");
+  const auto told = pod_problem(pod, "OOMKilled").message;
   EXPECT_NE(told.find("24Mi"), std::string::npos);
-  EXPECT_NE(told.find("raise spec.resources.limits.memory"), std::string::npos);
+  EXPECT_NE(told.find("Raise spec.resources.limits.memory"), std::string::npos);
   pod.memory_limit.clear();
   pod.node = "node-7";
-  EXPECT_NE(pod_trouble_message(pod, "OOMKilled").find("Node node-7 ran out of memory"),
+  EXPECT_NE(pod_problem(pod, "OOMKilled").message.find("Node node-7 ran out of memory"),
             std::string::npos);
 }
 
@@ -185,12 +282,12 @@ TEST(PodTrouble, APodThatDoesNotGoNamesWhoHoldsIt) {
   pod.node = "node-7";
   EXPECT_EQ(pod_trouble(pod, pod.ends_by + std::chrono::seconds{29}), "") << "it may still end";
   EXPECT_EQ(pod_trouble(pod, pod.ends_by + std::chrono::seconds{30}), "Terminating");
-  EXPECT_NE(pod_trouble_message(pod, "Terminating").find("kubectl describe node node-7"),
-            std::string::npos);
+  EXPECT_THAT(ways_of(pod_problem(pod, "Terminating").ways),
+              ElementsAre("BringBack node/node-7", "Delete pod/c-1 force"));
   pod.finalizers = {"example.com/flush"};
-  const auto told = pod_trouble_message(pod, "Terminating");
-  EXPECT_NE(told.find("finalizer example.com/flush holds it"), std::string::npos);
-  EXPECT_EQ(told.find("--force"), std::string::npos) << "that would not help";
+  const auto told = pod_problem(pod, "Terminating");
+  EXPECT_NE(told.message.find("finalizer example.com/flush holds it"), std::string::npos);
+  EXPECT_THAT(ways_of(told.ways), ElementsAre("Repair pod/c-1")) << "force would not help";
 }
 
 }  // namespace trouble_test

@@ -1,5 +1,6 @@
 // Who is promoted or demoted, and what people are told.
 #include "../../../src/workload/raft/decide_votes.hpp"
+#include "ways_of.hpp"
 
 #include <gtest/gtest.h>
 
@@ -96,9 +97,10 @@ TEST(Votes, WithoutTheRightAPersonGetsTheCommandsInASafeOrder) {
   const api::Problem refused = describe_votes(votes, VoteObstacle::Forbidden);
   EXPECT_EQ(refused.reason, "VotersMissing");
   EXPECT_TRUE(refused.needs_person);
-  EXPECT_TRUE(
-      refused.message.ends_with(": bao operator raft promote a-1; bao operator raft demote b-0"))
-      << refused.message;
+  EXPECT_EQ(
+      ways_of(refused.ways),
+      (std::vector<std::string>{
+          "RunBao operator raft promote a-1", "RunBao operator raft demote b-0", "CreateLogin"}));
   EXPECT_FALSE(describe_votes(votes, VoteObstacle::None).needs_person);
   EXPECT_EQ(describe_votes(votes_of("a-0:vl b-0:v"), VoteObstacle::None).reason, "UnexpectedVoter");
 }
