@@ -81,9 +81,7 @@ api::WayOut repair(std::string object, std::string when) {
 
 api::WayOut read_log(const std::string& pod) { return {Remedy::ReadLog, "pod/" + pod}; }
 
-api::WayOut bring_back(std::string object, std::string when) {
-  return {Remedy::BringBack, std::move(object), {}, std::move(when)};
-}
+api::WayOut bring_back(std::string object) { return {Remedy::BringBack, std::move(object)}; }
 
 api::WayOut edit(std::string field, std::string when) {
   return {Remedy::EditSpec, std::move(field), {}, std::move(when)};

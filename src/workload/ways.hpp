@@ -39,7 +39,8 @@ namespace way {
 api::WayOut wait(std::string when = {});
 api::WayOut repair(std::string object = {}, std::string when = {});
 api::WayOut read_log(const std::string& pod);
-api::WayOut bring_back(std::string object, std::string when = {});
+/// Without an object, the diagnosis puts the ways of whatever keeps servers away in its place.
+api::WayOut bring_back(std::string object = {});
 /// To a value that only the person knows.
 api::WayOut edit(std::string field, std::string when = {});
 api::WayOut set(std::string field, const kube::json::value& value, std::string when = {});

@@ -127,10 +127,10 @@ api::Problem describe_votes(const std::vector<Vote>& votes, VoteObstacle obstacl
         })) {
       parts.emplace_back("The operator corrects that once it is safe.");
     }
-    const auto away = std::ranges::find_if(votes, [](const Vote& vote) {
+    const bool is_one_away = std::ranges::any_of(votes, [](const Vote& vote) {
       return vote.role == VoteRole::Voter && (!vote.running || !vote.in_raft || !vote.caught_up);
     });
-    ways = {away == votes.end() ? way::wait() : way::bring_back("pod/" + away->name)};
+    ways = {is_one_away ? way::bring_back() : way::wait()};
   }
   return {.reason = missing ? Reason("VotersMissing") : Reason("UnexpectedVoter"),
           .message = fmt::format("{}", fmt::join(parts, " ")),

@@ -58,7 +58,7 @@ async::Task<Result<Done>> read_peers(Pass& pass) {
 }
 
 Ways ways_to_read_peers(const Error& error) {
-  return {is_transient(error.kind) || error.kind == ErrorKind::NoLeader ? way::bring_back({})
+  return {is_transient(error.kind) || error.kind == ErrorKind::NoLeader ? way::bring_back()
                                                                         : way::create_login()};
 }
 

@@ -81,7 +81,7 @@ async::Task<void> repair_empty_volume(Pass& pass, std::string name, bool joins) 
                     name,
                     excerpt(removal.why, 170)),
         !read ? ways_to_read_peers(read.error())
-              : Ways{removal.refused ? way::create_login() : way::bring_back({})},
+              : Ways{removal.refused ? way::create_login() : way::bring_back()},
         {name}));
   }
   pass.poll_after(std::chrono::seconds{removal.refused ? 60 : 2});

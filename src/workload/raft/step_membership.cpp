@@ -70,13 +70,13 @@ async::Task<void> look_at_joins(Pass& pass) {
       const PodView pod = pass.observe().pods.at(ordinal);
       const GateAnswer gate = co_await ask_gate(pass, servers::Change::EmptyVolume, pod);
       if (!gate.permit) {
-        pass.problem(degrading("VoterWithoutData",
-                               fmt::format("{} has no data, and needs a new volume to join. {}",
-                                           name,
-                                           excerpt(gate.message, 180)),
-                               {way::bring_back({}, "If other servers are away"),
-                                way::wipe(name, "If the other servers are Ready and this lasts")},
-                               {name}));
+        pass.problem(degrading(
+            "VoterWithoutData",
+            fmt::format("{} has no data, and needs a new volume to join. {}",
+                        name,
+                        excerpt(gate.message, 180)),
+            {way::bring_back(), way::wipe(name, "If the other servers are Ready and this lasts")},
+            {name}));
         pass.poll_after(std::chrono::seconds{5});
       } else if (co_await still_uninitialized(pass, pod)) {
         co_await replace_volume(pass, *gate.permit, std::move(decision));

@@ -47,7 +47,7 @@ api::Problem blocked_shrink(const Pass& pass,
                 fmt::format("The cluster cannot shrink to spec.replicas {} yet: {}",
                             pass.cluster.replicas(),
                             excerpt(why, 200)),
-                {way::bring_back({})});
+                {way::bring_back()});
   if (!read) {
     problem.ways = ways_to_read_peers(read.error());
   } else if (decision.replicas > 0) {
@@ -55,7 +55,6 @@ api::Problem blocked_shrink(const Pass& pass,
         way::set("spec.replicas", decision.replicas, "Lower it again when the cluster is Ready")};
     return problem;
   } else if (!decision.awaited.empty()) {
-    problem.ways = {way::bring_back("pod/" + decision.awaited)};
     problem.subjects = {decision.awaited};
   }
   if (const auto& set = pass.observe().stateful_set;
@@ -80,7 +79,7 @@ async::Task<Next> leave_raft(Pass& pass, std::string name) {
           "ShrinkBlocked",
           fmt::format(
               "The operator cannot remove {} from Raft: {}", name, excerpt(removal.why, 180)),
-          {removal.refused ? way::create_login() : way::bring_back({})}));
+          {removal.refused ? way::create_login() : way::bring_back()}));
     }
     co_return Next::Continue;
   }

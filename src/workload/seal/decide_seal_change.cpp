@@ -280,7 +280,7 @@ api::Problem waiting_seal_problem(const Observation& seen, std::string message) 
   }
   return degrading("SealChanged",
                    std::move(message),
-                   {away.empty() ? way::wait() : way::bring_back("pod/" + away.front()), take_back},
+                   {away.empty() ? way::wait() : way::bring_back(), take_back},
                    away);
 }
 

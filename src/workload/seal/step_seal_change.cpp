@@ -298,8 +298,7 @@ async::Task<void> help_half_moved(Pass& pass, PodView pod) {
       "SealHalfMoved",
       fmt::format(
           "{} The operator replaces it once that is safe. {}", cause, excerpt(gate.message)),
-      {way::bring_back({}, "If other servers are away"),
-       way::wipe(pod.name, "Only if the other servers are Ready")},
+      {way::bring_back(), way::wipe(pod.name, "Only if the other servers are Ready")},
       {pod.name}));
   pass.poll_after(std::chrono::seconds{5});
 }
