@@ -68,8 +68,7 @@ TEST(Traffic, FollowsMostOfBluesPodsAndGreenWaitsForTheRest) {
   const Traffic traffic = decide_traffic(seen);
   EXPECT_EQ(traffic.label.second, "r1");
   EXPECT_EQ(why_green_waits(seen, traffic),
-            "c-2 has another template than the other serving pods, so that the Service for "
-            "clients could not select them all.");
+            "c-2 has other settings than the other servers, and has to restart first.");
   seen.pods.at(2).deleting = true;
   EXPECT_EQ(why_green_waits(seen, traffic), "");
 }
