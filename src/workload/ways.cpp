@@ -39,6 +39,9 @@ std::string some_of(const std::vector<std::string>& names) {
 std::string excerpt(std::string_view words, std::size_t limit, std::string_view end) {
   constexpr std::string_view kGap = " ... ";
   std::string text = trimmed(words);
+  if (text.ends_with(':')) {
+    text.pop_back();
+  }
   if (!text.empty() && !std::string_view(".!?").contains(text.back())) {
     text += end;
   }

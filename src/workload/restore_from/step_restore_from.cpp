@@ -103,6 +103,11 @@ void note_failure(Pass& pass, const api::Restore& restore) {
       way::edit("spec.restoreFrom", "If it has to name another snapshot, or lacks a setting")};
   if (restore.status.failure_reason == "SnapshotTooNew") {
     ways = {way::edit("spec.version", "To the version of the snapshot")};
+  } else if (restore.status.failure_reason == "SnapshotTooOld") {
+    ways.push_back(way::edit("spec.backup.target", "If backups went to another bucket or prefix"));
+    ways.push_back(
+        way::edit("spec.restoreFrom.ignoreNewer",
+                  "Only if there is no newer snapshot, to the one that the OpenBaoRestore names"));
   }
   // Its first sentences say what is wrong. The others are about a restore into a cluster with data.
   constexpr std::size_t kLongest = 230;
