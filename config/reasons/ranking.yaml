@@ -148,7 +148,7 @@ classes:
   - reasons: [RestoreTestFailed, RootTokenUnusable, NoLoginAfterRecovery]
   - reasons: [RecoveryKitMissing, RecoveryKitOutdated, RecoveryKitUsed]
     ways: [TakeKit]
-  - reasons: [MajorityOnOneNode, MajorityInOneZone]
+  - reasons: [MajorityOnOneNode, MajorityInOneZone, BackupRetentionFailed]
   - reasons: [RestoreTestBlocked, SwitchOverRefused]
   - reasons: [TooManyLeases, LeasesGrowing]
     ways: [ListLeases]

@@ -12,6 +12,9 @@ BackupStatus:
     lastBackupName:
       description: Object key of the last good backup.
       type: string
+    retentionProblem:
+      description: Why the last good backup could not delete old snapshots; absent if it could.
+      type: string
     lastBackupSize:
       description: Bytes of the last good backup.
       type: integer

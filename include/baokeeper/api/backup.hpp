@@ -123,6 +123,7 @@ struct BackupStatus {
   int consecutive_failures = 0;
   std::string last_failure_reason;  // CamelCase
   std::string last_failure_message;
+  std::string retention_problem;         // of the last good backup
   std::optional<WallTime> last_failure;  // lastFailureTime
   std::string last_handled_manual_trigger;
   std::optional<ActiveBackup> active;

@@ -1925,6 +1925,7 @@ constinit const RestoreTestStatus kRestoreTestStatus(nullptr, "");
 constexpr BackupStatus::BackupStatus(const Field* up, const char* own_name) : Block(up, own_name)
   , lastBackupTime(this, "lastBackupTime")
   , lastBackupName(this, "lastBackupName")
+  , retentionProblem(this, "retentionProblem")
   , lastBackupSize(this, "lastBackupSize")
   , lastBackupDuration(this, "lastBackupDuration")
   , latestSnapshot(this, "latestSnapshot")

@@ -90,6 +90,7 @@ void describe(MemberTable& table, BackupStatus& backup) {
   table.add(key.lastAttemptScheduledTime, backup.last_attempt_scheduled);
   table.add(key.lastBackupTime, backup.last_backup);
   table.add(key.lastBackupName, backup.last_backup_name);
+  table.add(key.retentionProblem, backup.retention_problem);
   table.add(key.lastBackupSize, backup.last_backup_size);
   table.add(key.lastBackupDuration, backup.last_backup_duration);
   table.add(key.latestSnapshot, backup.latest_snapshot);

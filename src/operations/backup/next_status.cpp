@@ -84,6 +84,7 @@ void succeed(Record& next, const job::SnapshotReport& report, const Observation&
   // A clock that was set back must not make it look as if the last attempt had no success.
   backup.last_backup = std::max(whole_seconds(now), backup.last_attempt.value_or(WallTime{}));
   backup.last_backup_name = report.key;
+  backup.retention_problem = report.retention_problem;
   backup.last_backup_size = static_cast<std::int64_t>(report.size);
   backup.last_backup_duration =
       fmt::format("{:.3f}s", std::chrono::duration<double>(report.duration).count());

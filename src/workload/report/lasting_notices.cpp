@@ -95,6 +95,13 @@ std::vector<api::Problem> lasting_notices(const api::Cluster& cluster, api::Wall
   }
   const api::BackupStatus backup = api::backup_status(cluster);
   add(delayed_backup(backup, now));
+  if (!backup.retention_problem.empty()) {
+    notices.push_back(
+        {.reason = "BackupRetentionFailed",
+         .message = "The last backup could not delete old snapshots: " +
+                    abridged(backup.retention_problem, kLongestNoticeCause),
+         .ways = {{.action = api::Remedy::Backup, .when = "Once that is corrected"}}});
+  }
   if (at(cluster.spec, schema::kSpec.backup.restoreTest).is_object()) {
     add(failed_restore_test(backup.restore_test));
     add(delayed_restore_test(backup.restore_test, now));

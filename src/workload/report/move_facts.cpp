@@ -84,15 +84,6 @@ std::vector<api::WayOut> ways_of_move(const MoveInStatus& move, const Reason& re
 
 }  // namespace
 
-std::string asking_for(const api::Cluster& cluster, std::string_view request) {
-  return fmt::format(
-      "kubectl -n {} patch openbaocluster {} --type merge -p "
-      "'{{\"spec\":{{\"upgrade\":{{\"requests\":{{\"{}\":\"'$(date +%s)'\"}}}}}}}}'",
-      cluster.key.namespace_,
-      cluster.key.name,
-      request);
-}
-
 status::MovingIn move_facts(const api::Cluster& cluster) {
   const auto move = api::move_in_status(cluster);
   if (move && api::is_active(*move)) {

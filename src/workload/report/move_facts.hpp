@@ -9,9 +9,6 @@
 
 namespace baokeeper::workload {
 
-/// The command that asks for it. Any value will do that was not given before.
-std::string asking_for(const api::Cluster& cluster, std::string_view request);
-
 status::MovingIn move_facts(const api::Cluster& cluster);
 
 /// What keeps the move from going on, for condition Degraded.

@@ -127,7 +127,8 @@ void note_operations(Pass& pass, const Observation& seen, bool idle) {
                                      circumstances_of(pass));
   pass.facts.waiting = waiting_message(pass.cluster, requests_of(pass, seen));
   if (!idle && !pass.facts.upgrade.refusal.empty()) {
-    pass.problem(pass.facts.upgrade.refusal, pass.facts.upgrade.message, true);
+    const status::Upgrade& upgrade = pass.facts.upgrade;
+    pass.problem({upgrade.refusal, upgrade.message, true, {}, upgrade.ways});
   }
   if (const api::OperationKind* kind = api::busy_operation(pass.cluster)) {
     const api::Blocker busy = api::report_of(*kind->busy, pass.cluster);

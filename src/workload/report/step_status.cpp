@@ -10,6 +10,7 @@
 #include "../steps.hpp"
 #include "backup_facts.hpp"
 #include "kit_facts.hpp"
+#include "lasting_notices.hpp"
 #include "measure.hpp"
 #include "operation_facts.hpp"
 #include "pod_problems.hpp"
@@ -158,7 +159,8 @@ std::vector<api::Problem> problems_now(Pass& pass) {
   return problems;
 }
 
-void note_notices(Pass& pass) {
+void note_notices(Pass& pass, WallTime now) {
+  pass.facts.notices = lasting_notices(pass.cluster, now);
   if (const std::string& error = pass.workload.login.error; !error.empty()) {
     pass.facts.notices.push_back(
         {"LoginNotCreated", "The logins of the operator and its Jobs were not created: " + error});
@@ -346,7 +348,7 @@ async::Task<Next> step_status(Pass& pass) {
   note_votes(pass);
   note_backup_problem(pass, seen.now);
   note_store_problems(pass);
-  note_notices(pass);
+  note_notices(pass, seen.now);
   remember_error(pass);
   pass.memory.report.troubled = !pass.problems.current().empty() || pass.error.has_value();
   const bool undecided = pass.facts.images.asking && pass.as_accepted;

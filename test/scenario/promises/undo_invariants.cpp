@@ -61,12 +61,9 @@ std::string rule_of_restore(World& world, const kube::Object& before, const kube
     return text_at(status, {"message"}).find(words) != std::string_view::npos;
   };
   if (snapshot.contains("completedAt")) {
-    // A server checks the seal before it touches its data.
-    const bool is_untouched =
-        says("Nothing was sent") ||
-        (text_at(status, {"failureReason"}) == "SealMismatch" && says("The data is as it was"));
-    return says(text_at(snapshot, {"key"})) || is_untouched ? ""
-                                                            : "ends without the way to undo it";
+    return says(text_at(snapshot, {"key"})) || says("Nothing was sent")
+               ? ""
+               : "ends without the way to undo it";
   }
   return !lacks || phase == "Failed" || says("cannot be undone")
              ? ""

@@ -2130,6 +2130,7 @@ struct BackupStatus : Block {
   constexpr BackupStatus(const Field*, const char*);
   Text lastBackupTime;
   Text lastBackupName;
+  Text retentionProblem;
   Integer lastBackupSize;
   Text lastBackupDuration;
   BackupStatusLatestSnapshot latestSnapshot;

@@ -199,7 +199,7 @@ void add_way_back(api::RestoreStatus& status,
     way = seen.undo.wanted ? way : "";
   } else if (status.undo->is_stored() && step.reason == "SealMismatch") {
     // A server checks the seal before it touches its data.
-    way.clear();
+    way = fmt::format("Snapshot {} is not needed.", status.undo->snapshot->key);
   } else if (status.undo->is_stored()) {
     // Only a server that leads takes a restore.
     const bool sealed =
