@@ -61,6 +61,17 @@ std::string sentences(const std::vector<std::string>& messages, std::size_t limi
   return left_out == 0 ? text : text + between + "And " + std::to_string(left_out) + " more.";
 }
 
+std::string some_of(const std::vector<std::string>& names) {
+  constexpr std::size_t kMostNames = 3;
+  const bool are_many = names.size() > kMostNames;
+  std::string text;
+  for (std::size_t i = 0; i < std::min(names.size(), kMostNames); ++i) {
+    text += i == 0 ? "" : i + 1 == names.size() ? " and " : ", ";
+    text += names[i];
+  }
+  return are_many ? text + " and " + std::to_string(names.size() - kMostNames) + " more" : text;
+}
+
 bool begins_command(std::string_view text) {
   constexpr std::array kStarts{"kubectl ", "bao ", "printf ", "(bao ", "for ", "echo '", "helm "};
   return std::ranges::any_of(kStarts, [&](const char* start) { return text.starts_with(start); });

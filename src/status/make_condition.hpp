@@ -18,9 +18,6 @@ api::Condition make_condition(std::string_view type,
 /// Unknown, because the cluster is paused.
 api::Condition paused(std::string_view type, std::string message);
 
-/// "a", "a and b", "a, b and c", "a, b, c and 2 more". REQUIRES: there is a name.
-std::string some_of(const std::vector<std::string>& names);
-
 /// Upgrading, BackingUp, Restoring, Restarting, OperationLockBlocked and Paused.
 void set_operations(const api::Cluster& cluster,
                     const Facts& facts,

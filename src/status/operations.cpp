@@ -1,6 +1,8 @@
 // The conditions of operations. Each is absent while it has nothing to say.
 #include "make_condition.hpp"
 
+#include "baokeeper/base/sentences.hpp"
+
 #include <fmt/format.h>
 
 #include <optional>

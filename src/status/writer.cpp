@@ -152,7 +152,10 @@ Error told(Error why) {
     return why;
   }
   why.reason = "CRDOutdated";
-  why.message = "The CRDs are of another release than the operator (" + why.message +
+  // The API server names the field after its own words about the patch.
+  const auto field = why.message.find(".status");
+  why.message = "The CRDs are of another release than the operator (" +
+                why.message.substr(field == std::string::npos ? 0 : field) +
                 "). Upgrade the chart with crds.install: true, or run baokeeper crds apply.";
   return why;
 }

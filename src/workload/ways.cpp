@@ -24,18 +24,6 @@ api::Problem degrading(Reason reason,
   return {std::move(reason), std::move(message), false, {}, std::move(ways), std::move(subjects)};
 }
 
-std::string some_of(const std::vector<std::string>& names) {
-  constexpr std::size_t kMostNames = 3;
-  if (names.size() <= 1) {
-    return names.empty() ? std::string() : names.front();
-  }
-  const bool all = names.size() <= kMostNames;
-  return fmt::format(
-      "{} and {}",
-      fmt::join(names.begin(), all ? names.end() - 1 : names.begin() + kMostNames, ", "),
-      all ? names.back() : fmt::format("{} more", names.size() - kMostNames));
-}
-
 std::string excerpt(std::string_view words, std::size_t limit, std::string_view end) {
   constexpr std::string_view kGap = " ... ";
   std::string text = trimmed(words);

@@ -3,6 +3,7 @@
 
 #include "baokeeper/api/cluster.hpp"
 #include "baokeeper/api/problem.hpp"
+#include "baokeeper/base/sentences.hpp"
 
 #include <string>
 #include <string_view>
@@ -22,9 +23,6 @@ api::Problem degrading(Reason reason,
                        std::string message,
                        Ways ways,
                        std::vector<std::string> subjects = {});
-
-/// "a, b and c", or "a, b, c and 2 more".
-std::string some_of(const std::vector<std::string>& names);
 
 /// Somebody else's words on one line of at most `limit` bytes, with `end` where they have no full
 /// stop. A longer text loses its middle, because an error names its cause at the end.

@@ -103,6 +103,6 @@ helm.sh/chart: {{ include "baokeeper.labelValue" (printf "%s-%s" .Chart.Name .Ch
 {{- with include "baokeeper.manual" (first .) -}}
 {{ . }}/{{ last $ }}
 {{- else -}}
-{{ last . }} in Baokeeper's source
+kubectl baokeeper explain {{ last . | trimPrefix "docs/" | replace ".md" "" }}
 {{- end -}}
 {{- end -}}

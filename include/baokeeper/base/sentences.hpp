@@ -11,6 +11,9 @@ namespace baokeeper {
 /// In their order. What would make the text longer than `limit` bytes is only counted.
 std::string sentences(const std::vector<std::string>& messages, std::size_t limit = 8000);
 
+/// "a", "a and b", "a, b and c", or "a, b, c and 2 more".
+std::string some_of(const std::vector<std::string>& names);
+
 /// Whether the text starts like one of the commands that messages offer after a colon.
 bool begins_command(std::string_view text);
 

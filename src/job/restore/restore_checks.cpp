@@ -145,10 +145,8 @@ RestoreOutcome doubt_of_audit(const StoredSnapshot& stored, const std::string& c
         *path));
   }
   if (!missing.empty()) {
-    edits.push_back(
-        fmt::format("add {} to spec.formerAuditFiles (spec.clusterTemplate.formerAuditFiles for a "
-                    "new cluster)",
-                    fmt::join(missing, ", ")));
+    edits.push_back(fmt::format("add {} to spec.formerAuditFiles (or that of spec.clusterTemplate)",
+                                fmt::join(missing, ", ")));
   }
   if (edits.empty()) {
     return std::nullopt;

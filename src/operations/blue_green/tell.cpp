@@ -94,7 +94,7 @@ void tell_taken_back(const Teller& teller, const Step& step, const BlueGreenStat
               fmt::format("The upgrade to {} is being rolled back: {}: {}",
                           shown(before, Side::Green),
                           step.reason,
-                          step.message));
+                          abridged(step.message, 220)));
 }
 
 void tell_failed(const Teller& teller, const Step& step, const BlueGreenStatus& status) {

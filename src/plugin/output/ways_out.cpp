@@ -9,6 +9,7 @@
 #include "baokeeper/base/text.hpp"
 
 #include <algorithm>
+#include <array>
 #include <utility>
 
 namespace baokeeper::plugin {
@@ -154,6 +155,24 @@ Instruction at_site(const api::WayOut& way, const ObjectKey& cluster, const Addr
                                        : to.flags.substr(after_namespace)))};
 }
 
+bool is_opening_clause(std::string_view when) {
+  constexpr std::array kOpenings{"If ",
+                                 "Only ",
+                                 "Once ",
+                                 "When ",
+                                 "While ",
+                                 "To ",
+                                 "For ",
+                                 "With ",
+                                 "After",
+                                 "First",
+                                 "Meanwhile",
+                                 "Or, ",
+                                 "Then"};
+  return std::ranges::any_of(kOpenings,
+                             [when](const char* word) { return when.starts_with(word); });
+}
+
 /// Whether `way` is a later step, and no alternative to the one before it.
 bool comes_after(const api::WayOut& way, const api::WayOut& before) {
   const bool prepares = before.action == Remedy::Repair || before.action == Remedy::ReadLog ||
@@ -237,10 +256,15 @@ std::string ways_text(const api::RankedProblem& problem,
   std::string text = problem.ways.empty() ? "do what the message says.\n" : "";
   const api::WayOut* before = nullptr;
   for (const api::WayOut& way : problem.ways) {
-    const Instruction step = step_for(way, cluster, flags);
+    Instruction step = step_for(way, cluster, flags);
     std::string when = printable(way.when);
     when.erase(when.find_last_not_of(".:, ") + 1);
-    if (!when.empty()) {
+    if (!when.empty() && !is_opening_clause(when)) {
+      // A sentence of its own, which for a repair is the instruction.
+      step.words = way.action != Remedy::Repair ? when + ". So " + step.words
+                   : step.command.empty()       ? when
+                                                : when + ". To see more";
+    } else if (!when.empty()) {
       text += when + ", ";
     } else if (before != nullptr) {
       text += comes_after(way, *before) ? "Then " : "Or ";

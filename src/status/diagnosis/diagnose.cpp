@@ -1,13 +1,11 @@
 #include "baokeeper/status/diagnose.hpp"
 
-#include "../make_condition.hpp"
 #include "order_ways.hpp"
 
 #include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/base/sentences.hpp"
 
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <span>
@@ -21,7 +19,6 @@ using Kind = Finding::Kind;
 using Names = std::vector<std::string>;
 
 constexpr std::size_t kMostProblems = 20;  // as in the schema of status.problems
-constexpr std::size_t kMostNames = 3;
 constexpr std::size_t kShortMessage = 300;
 constexpr std::size_t kLongestMessage = 600;
 
@@ -152,9 +149,10 @@ api::Problem worst_fault(const std::vector<Finding>& ranked) {
   Names others;
   for (const Finding& finding : ranked) {
     const api::Problem& problem = finding.problem;
-    if (finding.is_fault() && problem.reason == reason) {
+    if (finding.kind == ranked.front().kind && problem.reason == reason) {
       messages.push_back(problem.message);
-    } else if (finding.is_fault() && std::ranges::count(others, problem.reason.text()) == 0) {
+    } else if (finding.is_fault() && problem.reason != reason &&
+               std::ranges::count(others, problem.reason.text()) == 0) {
       others.push_back(problem.reason);
     }
   }
@@ -168,14 +166,6 @@ api::Problem worst_fault(const std::vector<Finding>& ranked) {
 }
 
 }  // namespace
-
-std::string some_of(const Names& names) {
-  const bool are_many = names.size() > kMostNames;
-  const auto head = std::span(names).first(are_many ? kMostNames : names.size() - 1);
-  const std::string last =
-      are_many ? fmt::format("{} more", names.size() - kMostNames) : names.back();
-  return head.empty() ? last : fmt::format("{} and {}", fmt::join(head, ", "), last);
-}
 
 Diagnosis diagnose(std::vector<Finding> findings,
                    const Situation& situation,

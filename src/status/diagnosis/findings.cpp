@@ -138,7 +138,7 @@ Situation situation_of(const Facts& facts) {
   if (facts.recovery.active) {
     situation.recovery = {
         facts.recovery.reason == "RecoveringQuorum"
-            ? api::WayOut{.action = Remedy::Wait, .when = "A recovery is under way"}
+            ? api::WayOut{.action = Remedy::Wait, .when = "While the recovery runs"}
             : api::WayOut{.action = Remedy::Recover, .when = "To go on with the recovery"}};
   }
   return situation;

@@ -148,14 +148,6 @@ api::WayOut way_to_new_volumes(const api::Cluster& cluster, const ClaimView& cla
   return way::replace({}, "Or, to move the data to new volumes");
 }
 
-std::string way_without_leader(const api::Cluster& cluster) {
-  return fmt::format(
-      "A replacement needs a leader that can write. If full volumes leave none, copy the data to "
-      "new volumes of spec.storage.size: kubectl baokeeper recover {} -n {}.",
-      cluster.key.name,
-      cluster.key.namespace_);
-}
-
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set) {
   const auto wanted = parse_quantity(wanted_size(cluster));
   const auto made = parse_quantity(set.claim_size);

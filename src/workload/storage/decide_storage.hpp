@@ -41,9 +41,6 @@ std::vector<PodView> pods_losing_volumes(const Observation& seen);
 /// How the server of `claim` gets a volume as spec says.
 api::WayOut way_to_new_volumes(const api::Cluster& cluster, const ClaimView& claim);
 
-/// A sentence on how servers that cannot write any more get such volumes.
-std::string way_without_leader(const api::Cluster& cluster);
-
 /// Whether the StatefulSet's claims are made as spec.storage says. They cannot be changed in it.
 bool claims_are_as_wanted(const api::Cluster& cluster, const StatefulSetView& set);
 

@@ -202,7 +202,7 @@ class Monitoring(unittest.TestCase):
         self.assertEqual(json.loads(dashboard["data"]["baokeeper.json"]), {"title": "{{name}}"})
 
     def test_pages_have_addresses_once_the_manual_is_published(self):
-        """Without one an alert and a refusal name the file in the source."""
+        """Without one an alert names the file, and a refusal the command that prints it."""
         values = {"prometheusRule": {"enabled": True}}
         refused = {"takeOver": True, "rbac": {"create": False}}
 
@@ -214,7 +214,7 @@ class Monitoring(unittest.TestCase):
         with published(""):
             pages = links(rendered(values))
             self.assertEqual(set(pages.values()), {None})
-            self.assertIn("docs/takeover.md in Baokeeper's source", refusal(refused))
+            self.assertIn("kubectl baokeeper explain takeover", refusal(refused))
         with published("https://docs.example.com/baokeeper/") as address:
             self.assertEqual(links(rendered(values)), {page: f"{address}/{page}" for page in pages})
             self.assertIn(f"{address}/docs/takeover.md", refusal(refused))
