@@ -78,7 +78,7 @@ std::vector<api::WayOut> ways_of_diverged_sites(const Pass& pass,
                           "To keep the data here, and give up the other site's writes"}
             : api::WayOut{Recover, "", "", "To keep the data here; then rejoin the other site"};
   if (!peer_leads) {
-    const api::WayOut bring_back{BringBack, "", "", "The other site, or the link to it"};
+    const api::WayOut bring_back{BringBack, "", "", "At the other site, or by mending the link"};
     return leads ? std::vector<api::WayOut>{keep,
                                             bring_back,
                                             {EditSpec,

@@ -32,7 +32,7 @@ void tell(Pass& pass) {
       "InitializationFailed",
       "The initialization failed, because the seal of spec.unseal does not work: " +
           excerpt(pass.workload.seal_refusal, 170),
-      {way::edit("spec.unseal", secret.empty() ? "" : fmt::format("Or correct Secret {}", secret)),
+      {way::edit("spec.unseal", secret.empty() ? "" : fmt::format("If Secret {} is right", secret)),
        way::delete_pods({api::pod_name(pass.cluster, 0)},
                         "If the cause was elsewhere, and is gone")}));
   pass.poll_after(std::chrono::seconds{10});

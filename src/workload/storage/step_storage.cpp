@@ -194,7 +194,7 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
   ways.push_back(way::delete_pods(
       {names.front()},
       fmt::format(
-          "One pod at a time, and only while there are three or more voters, all of them Ready{}",
+          "Only one pod at a time, and while there are three or more voters, all of them Ready{}",
           stale ? " or only waiting for a restart" : "")));
   pass.problem(degrading("VolumeBeingDeleted",
                          fmt::format("Somebody deleted the PVC or the files of {}. Such a server "
