@@ -7,6 +7,7 @@
 #include "baokeeper/api/restore_from/restore_from.hpp"
 #include "baokeeper/api/restore_target.hpp"
 #include "baokeeper/base/members.hpp"
+#include "baokeeper/base/sentences.hpp"
 #include "baokeeper/servers/ask.hpp"
 #include "baokeeper/servers/read.hpp"
 #include "baokeeper/telemetry/log.hpp"
@@ -66,10 +67,10 @@ void Pass::failed(const Error& why, const std::string& what) {
         why.kind == ErrorKind::Forbidden && !services.settings.tenant_role.empty();
     problem(why.shown_reason(),
             fmt::format(
-                "{}{}: {}",
-                needs_tenant ? "Create an OpenBaoTenant for this namespace if it has none. " : "",
+                "{}: {}{}",
                 what,
-                why.message));
+                as_sentence(why.message),
+                needs_tenant ? " Create an OpenBaoTenant for this namespace if it has none." : ""));
     forbidden = forbidden || why.kind == ErrorKind::Forbidden;
   }
   if (!is_transient(why.kind) && why.kind != ErrorKind::Cancelled) {
