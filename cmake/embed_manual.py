@@ -9,14 +9,14 @@ import sys
 END = ')~manual~"'
 
 
-def row(docs, page):
+def row(docs: str, page: pathlib.Path) -> str:
     text = page.read_text(encoding='utf-8')
     if END in text:
         sys.exit(f'{page} has {END}, which would end its string')
     return f'    {{"{page.relative_to(docs).with_suffix("").as_posix()}", {{R"~manual~({text}{END}, {len(text.encode())}}}}},\n'
 
 
-def main(output, docs):
+def main(output: str, docs: str) -> None:
     rows = ''.join(row(docs, page) for page in sorted(pathlib.Path(docs).rglob('*.md')))
     source = f"""// Made by cmake/embed_manual.py.
 #include "explain/pages.hpp"

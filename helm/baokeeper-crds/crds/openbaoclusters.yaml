@@ -9411,6 +9411,7 @@ spec:
                       description: The servers or objects that it is about; absent where it is about the whole cluster.
                       type: array
                       items:
+                        description: A name, such as that of a pod.
                         type: string
                     since:
                       description: When the operator first reported it.

@@ -65,7 +65,7 @@ std::vector<api::WayOut> ways_forward(const api::Cluster& cluster,
   if (needs_new_login(cluster, reason)) {
     return {{.action = Remedy::CreateLogin}, then_retry};
   }
-  if (reason == "UpgradeNeedsQuorum" && kube::number_at(cluster.spec, {"replicas"}) == 2) {
+  if (reason == "UpgradeNeedsQuorum" && cluster.replicas() == 2) {
     return {{Remedy::EditSpec, "spec.replicas", "3"}, then_retry};
   }
   if (std::ranges::find(kStopsToRepair, reason) != kStopsToRepair.end()) {

@@ -1,5 +1,6 @@
 // Pages as people see them. Each pages/NAME.json is a cluster as the API server shows one, with its
-// pods and what its servers say; NAME.txt is the page. BAOKEEPER_REWRITE=1 writes the pages anew.
+// pods and what its servers say; pages/shown/NAME.txt is the page. BAOKEEPER_REWRITE=1 writes the
+// pages anew.
 #include "doctor/findings.hpp"
 #include "output/status_page.hpp"
 #include "played_kubectl.hpp"
@@ -62,7 +63,7 @@ TEST_P(PluginPage, IsAsWritten) {
   ASSERT_TRUE(parsed.is_object());
   const std::string page = status_page(seen_in(parsed.get_object()), Style());
   auto path = GetParam();
-  path.replace_extension(".txt");
+  path = path.parent_path() / "shown" / path.filename().replace_extension(".txt");
   if (std::getenv("BAOKEEPER_REWRITE") != nullptr) {
     std::ofstream(path) << page;
   }
