@@ -119,9 +119,7 @@ classes:
   - reasons: [BackupFailed]
     explains: [BackupStoreUnusable]
     ways: [Backup]
-  - reasons: [BackupBlocked]
-    explains: [BackupStoreUnusable]
-  - reasons: [BackupStoreUnusable, BackupStoreShared, NetworkEgressRulesRequired, VolumeNearlyFull]
+  - reasons: [BackupBlocked, BackupStoreUnusable, BackupStoreShared, NetworkEgressRulesRequired, VolumeNearlyFull]
 
   Notice:
   - reasons: [LoginTrustsStranger, RevocationFailed, NobodyCanSignIn, ClientsNotAdmitted, TLSNamesMissing, TLSCertificateExpiring,

@@ -4,7 +4,6 @@
 #include "output/text.hpp"
 
 #include "baokeeper/api/backup/retry.hpp"
-#include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/base/duration.hpp"
 
@@ -111,9 +110,10 @@ bool waits_for_person(const api::RankedProblem& problem) {
 }
 
 const api::RankedProblem* worst_problem(const View& view) {
-  return view.problems.empty() || api::ranking_of(view.problems.front().reason).quiet
-             ? nullptr
-             : &view.problems.front();
+  const api::RankedProblem* first = view.problems.empty() ? nullptr : &view.problems.front();
+  const bool is_shown = first != nullptr && (first->problem_class != ProblemClass::Notice ||
+                                             view.reason.empty() || first->reason == view.reason);
+  return is_shown ? first : nullptr;
 }
 
 std::optional<api::RankedProblem> server_trouble(const Object& cluster) {
@@ -167,6 +167,7 @@ View view_of(const Object& cluster, const std::string& flags) {
   view.leader = text_at(cluster, schema::kOpenBaoCluster.status.activeLeader);
   view.operations = operations_of(cluster, flags);
   view.problems = problems_of(cluster);
+  view.reason = text_at(cluster, schema::kOpenBaoCluster.status.reason);
   view.certificate_until = certificate_until(cluster);
   view.state = state_of(cluster, view);
   return view;

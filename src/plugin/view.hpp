@@ -65,6 +65,7 @@ struct View {
   std::string leader;
   std::vector<Operation> operations;
   std::vector<api::RankedProblem> problems;
+  std::string reason;  // what `kubectl get` shows; "" where an earlier operator wrote status
   std::vector<Warning> failing_manifests;  // for whoever has read them to fill in
   std::string certificate_until;           // RFC 3339; "" where it is not known
 };

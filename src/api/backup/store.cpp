@@ -158,8 +158,7 @@ std::optional<Problem> store_problem(const BackupStatus& backup, bool reported) 
                         {Remedy::Repair,
                          "",
                          "",
-                         "If the store or its Secret is at fault; the operator tests again by "
-                         "itself"}}};
+                         "Or repair the store or its Secret, and the operator tests again"}}};
 }
 
 }  // namespace baokeeper::api

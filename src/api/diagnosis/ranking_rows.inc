@@ -196,7 +196,7 @@
 {"StandbyMissing", {ProblemClass::ReducedRedundancy, 194, "  ", false, false, {{Remedy::Repair}}}},
 {"ReadReplicaNotReady", {ProblemClass::ReducedRedundancy, 195, "  ", false, false, {{Remedy::Repair}}}},
 {"BackupFailed", {ProblemClass::ReducedRedundancy, 196, " BackupStoreUnusable ", false, false, {{Remedy::Backup}}}},
-{"BackupBlocked", {ProblemClass::ReducedRedundancy, 197, " BackupStoreUnusable ", false, false, {{Remedy::Repair}}}},
+{"BackupBlocked", {ProblemClass::ReducedRedundancy, 197, "  ", false, false, {{Remedy::Repair}}}},
 {"BackupStoreUnusable", {ProblemClass::ReducedRedundancy, 198, "  ", false, false, {{Remedy::Repair}}}},
 {"BackupStoreShared", {ProblemClass::ReducedRedundancy, 199, "  ", false, false, {{Remedy::Repair}}}},
 {"NetworkEgressRulesRequired", {ProblemClass::ReducedRedundancy, 200, "  ", false, false, {{Remedy::Repair}}}},

@@ -84,15 +84,21 @@ std::optional<Step> await_late_pod(Record record, const Observation& seen, bool 
     return std::nullopt;
   }
   if (!has_data) {  // giving up on this volume would gain nothing
+    // A pod on a dead node says nothing, and the one that matters may have been refused by its
+    // node.
+    const auto refused = std::ranges::find_if(seen.volumes, [](const Volume& volume) {
+      return volume.reader && volume.reader->ended && !volume.reader->report;
+    });
+    const Volume& blamed = refused == seen.volumes.end() ? *late : *refused;
     return wait(
         std::move(record),
         kBlocked,
         fmt::format("No volume with data has been read, because pod {} for the volume of {} does "
                     "not start{}{}.",
-                    late->reader->pod.ref.key.name,
-                    late->server,
-                    late->reader->trouble.empty() ? "" : ": ",
-                    late->reader->trouble));
+                    blamed.reader->pod.ref.key.name,
+                    blamed.server,
+                    blamed.reader->trouble.empty() ? "" : ": ",
+                    blamed.reader->trouble));
   }
   // A clock that jumps makes every pod late at once, and one of them may read the newest volume.
   const std::string words = "Some pods are late. The survey goes on without them in a moment.";

@@ -115,7 +115,9 @@ VolumePod read_volume_pod(const api::Cluster& cluster, const kube::Cached& cache
 /// It does not start, and spec was edited since it was made.
 bool is_made_anew(const api::Cluster& cluster, const kube::Cached& cached) {
   const kube::Object pod = kube::Store::parse(cached);
-  return !cached.deleting() && !work_has_ended(pod) && trouble_of(pod) && is_outdated(pod, cluster);
+  const bool is_refused = kube::text_at(pod, {"status", "phase"}) == "Failed";
+  return !cached.deleting() && (is_refused || !work_has_ended(pod)) && trouble_of(pod) &&
+         is_outdated(pod, cluster);
 }
 
 /// Gives each volume the pod of the present phase. All others are spent.

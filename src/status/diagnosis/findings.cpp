@@ -2,10 +2,13 @@
 
 #include "../make_condition.hpp"
 
+#include "baokeeper/api/raft/recovery.hpp"
 #include "baokeeper/api/schema/paths.hpp"
 #include "baokeeper/api/supported.hpp"
 #include "baokeeper/api/warnings/warnings.hpp"
 #include "baokeeper/base/duration.hpp"
+
+#include <fmt/format.h>
 
 #include <algorithm>
 
@@ -67,6 +70,17 @@ void add_decisions(const api::Cluster& cluster, const Facts& facts, Findings& fo
     add("Paused",
         "spec.paused is true, so the operator repairs nothing and looks for no problems.",
         {{.action = Remedy::Resume, .when = "When you are done with your own work"}});
+  }
+  // Nobody asks the servers meanwhile, but their pods tell enough.
+  if (facts.paused && facts.initialized && facts.replicas > 0 &&
+      2 * facts.ready <= facts.replicas && !facts.standby.follows) {
+    add("QuorumLost",
+        fmt::format("Only {} of {} servers {} Ready, which is no quorum. The cluster is paused, so "
+                    "the operator repairs nothing.",
+                    facts.ready,
+                    facts.replicas,
+                    facts.ready == 1 ? "is" : "are"),
+        {{.action = Remedy::Resume, .when = "If you are not working on the servers yourself"}});
   }
   if (facts.recovery.active && facts.recovery.reason == "AwaitingApproval") {
     add(facts.recovery.reason, facts.recovery.message, {});
@@ -133,11 +147,13 @@ void add_notices(const api::Cluster& cluster, const Facts& facts, Findings& foun
   }
 }
 
-Situation situation_of(const Facts& facts) {
+Situation situation_of(const api::Cluster& cluster, const Facts& facts) {
   Situation situation{.is_leaderless = facts.leaderless || !facts.unserved.empty()};
   if (facts.recovery.active) {
     situation.recovery = {
-        facts.recovery.reason == "RecoveringQuorum"
+        // The survey asks for approval within moments, and this pass may be slower than that.
+        facts.recovery.reason == "RecoveringQuorum" &&
+                api::recovery_phase(cluster) >= api::RecoveryPhase::Fencing
             ? api::WayOut{.action = Remedy::Wait, .when = "While the recovery runs"}
             : api::WayOut{.action = Remedy::Recover, .when = "To go on with the recovery"}};
   }
@@ -160,7 +176,7 @@ Diagnosis diagnosis_of(const api::Cluster& cluster,
   }
   const auto now = parse_rfc3339(now_text);
   return diagnose(std::move(found),
-                  situation_of(facts),
+                  situation_of(cluster, facts),
                   api::ranked_problems(cluster.status),
                   now ? *now : std::chrono::system_clock::time_point{});
 }

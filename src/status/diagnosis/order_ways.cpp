@@ -79,22 +79,43 @@ void drop_contradicted(Finding& finding, const Situation& situation) {
   }
 }
 
-/// The first way of each problem that keeps one of the servers away. One server may be enough for a
-/// quorum, so what a person can do at once comes before what has to come back.
+/// How soon a way helps. One server may be enough for a quorum, so what needs only a command comes
+/// first, and what has to come back last.
+int delay_of(const WayOut& way) {
+  return way.action == Remedy::Delete && way.when.empty() ? 0
+         : way.action == Remedy::BringBack                ? 2
+                                                          : 1;
+}
+
+/// The first way of each problem that keeps one of the servers away, and its edits of spec.
 Ways ways_to_servers(const api::Problem& problem, std::span<const Finding> others) {
   Ways found;
-  for (const bool at_once : {true, false}) {
+  for (const int delay : {0, 1, 2}) {
     for (const Finding& other : others) {
-      const WayOut& way = other.problem.ways.front();
+      const Ways& ways = other.problem.ways;
       const bool is_cause =
           keeps_server_away(other) || (other.is_fault() && shares_subject(problem, other.problem));
-      const bool helps = way.action != Remedy::Wait && way != WayOut{Remedy::BringBack};
-      if (is_cause && helps && at_once == (way.action != Remedy::BringBack)) {
-        append(found, lent_by(other.problem, way));
+      const bool helps =
+          ways.front().action != Remedy::Wait && ways.front() != WayOut{Remedy::BringBack};
+      if (!is_cause || !helps || delay != delay_of(ways.front())) {
+        continue;
+      }
+      append(found, lent_by(other.problem, ways.front()));
+      if (ways.size() > 1 && ways[1].action == Remedy::EditSpec) {
+        append(found, lent_by(other.problem, ways[1]));
       }
     }
   }
   return found;
+}
+
+/// No server can start while it lasts, also none that a recovery creates.
+bool stops_every_start(const Finding& finding) {
+  const Reason& reason = finding.problem.reason;
+  return finding.kind == Finding::Kind::Fault &&
+         (reason == "TLSSecretMissing" || reason == "TLSSecretInvalid" ||
+          reason == "SealUnavailable" || reason == "SealCredentialsInvalid" ||
+          reason == "ReferenceNotUsable");
 }
 
 void replace_bring_back(api::Problem& problem, std::span<const Finding> others) {
@@ -115,7 +136,8 @@ void put_in_front(api::Problem& problem, const api::Problem& obstacle) {
     append(ways, lent_by(obstacle, way, "First, for "));
   }
   for (WayOut way : problem.ways) {
-    const bool is_later = needs_leader(way) || needs_all_servers(way);
+    const bool is_later =
+        needs_leader(way) || needs_all_servers(way) || way.action == Remedy::Recover;
     way.when = is_later && way.when.empty() ? "Afterwards" : way.when;
     if (way.action != Remedy::Wait && way != WayOut{Remedy::BringBack}) {
       append(ways, way);
@@ -149,7 +171,10 @@ void order_ways(std::vector<Finding>& ranked, const Situation& situation) {
   const auto urgent = std::ranges::find_if(others, [](const Finding& other) {
     return other.is_fault() && other.problem.ways.front().action != Remedy::Wait;
   });
-  if (outage != all.end() && outage != all.begin() && best == WayOut{Remedy::BringBack}) {
+  const auto unstartable = std::ranges::find_if(others, stops_every_start);
+  if (!situation.recovery.empty() && is_lost_quorum(all.front()) && unstartable != others.end()) {
+    put_in_front(first, unstartable->problem);
+  } else if (outage != all.end() && outage != all.begin() && best == WayOut{Remedy::BringBack}) {
     put_in_front(first, outage->problem);
   } else if (awaits_servers && away != others.end() && outage != all.begin()) {
     put_in_front(first, away->problem);

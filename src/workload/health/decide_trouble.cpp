@@ -413,7 +413,7 @@ void add_missing_pods(const Observation& seen,
                         quota->used_up ? "nothing" : "little",
                         quota->resource);
     ways.insert(quota->used_up ? ways.begin() : ways.end(),
-                way::repair("resourcequota/" + quota->name, "To raise the quota"));
+                way::repair("resourcequota/" + quota->name, "Raise the quota"));
   }
   found.push_back(
       degrading("PodMissing",

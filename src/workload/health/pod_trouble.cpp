@@ -113,10 +113,17 @@ bool is_refused_for(const PodView& pod, std::string_view words) {
 
 api::Problem no_node_problem(const PodView& pod) {
   // What follows only says that evicting other pods would not help.
-  const std::string words = pod.waiting_message.substr(0, pod.waiting_message.find(" preemption:"));
+  const std::string words = pod.waiting_message.substr(
+      0,
+      std::min(pod.waiting_message.find(" preemption:"),
+               pod.waiting_message.find(" no new claims to deallocate")));
   Ways ways{way::repair("pod/" + pod.name, "Uncordon or add a node that fits")};
   if (is_refused_for(pod, "Insufficient")) {
     ways.push_back(way::edit("spec.resources", "If it requests more than a node has"));
+  } else if (is_refused_for(pod, "anti-affinity") &&
+             !is_refused_for(pod, "node affinity/selector")) {
+    ways = {way::repair("pod/" + pod.name,
+                        "Uncordon or add a node, because each server needs one of its own")};
   } else if (!is_refused_for(pod, "olume")) {
     ways.push_back(way::edit("spec.scheduling", "If it rules out too many nodes"));
   }
@@ -253,7 +260,9 @@ api::Problem unschedulable_problem(const PodView& pod,
         {pod.name});
   }
   api::Problem problem = no_node_problem(pod);
-  if (!is_refused_for(pod, "affinity")) {
+  const bool is_ruled_out =
+      is_refused_for(pod, "Pod's node affinity/selector") && !is_refused_for(pod, "olume");
+  if (!is_refused_for(pod, "affinity") || is_ruled_out) {
     return problem;
   }
   if (api::is_replacing(cluster)) {
@@ -270,9 +279,10 @@ api::Problem unschedulable_problem(const PodView& pod,
   const int servers = set.stateful_set ? set.stateful_set->replicas : 0;
   const bool has_others =
       cluster.initialized() || api::awaits_move(cluster) || api::has_no_votes(cluster);
-  const std::string when =
-      fmt::format("If the node or zone of its volume is gone for good, to give it a new one{}",
-                  has_others ? " with the data of the others" : "");
+  const std::string when = fmt::format(
+      "If the node or zone of its volume is gone for good and another node is free, to give it a "
+      "new one{}",
+      has_others ? " with the data of the others" : "");
   api::WayOut new_volume = way::replace(pod.name, when);
   if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
       !has_others || (blocker && blocker->state != api::State::BackingUp) ||

@@ -35,6 +35,7 @@ std::optional<api::WayOut> way_past_restore(const Pass& pass) {
 /// For the pod that reads or copies a volume, and has not done so. None: there is no such pod.
 std::vector<api::WayOut> ways_of_volume_pod(const Pass& pass, bool copies) {
   using enum api::Remedy;
+  std::vector<api::WayOut> ways;
   for (const auto* cached : pass.services.store.of_cluster(pass.cluster.key, kube::kPods)) {
     const kube::Object pod = kube::Store::parse(*cached);
     if (kube::label_of(pod, api::kComponentLabel) != api::kRecoveryComponent ||
@@ -56,9 +57,12 @@ std::vector<api::WayOut> ways_of_volume_pod(const Pass& pass, bool copies) {
           return condition.is_object() &&
                  kube::text_at(condition.get_object(), {"message"}).contains(" Insufficient ");
         });
-    return lacks_room ? std::vector{less, cure} : std::vector{cure, less};
+    if (lacks_room || kube::text_at(pod, {"status", "reason"}).starts_with("OutOf")) {
+      return {less, cure};
+    }
+    ways = ways.empty() ? std::vector{cure, less} : ways;
   }
-  return {};
+  return ways;
 }
 
 /// A rejoin is offered at this site only while the other one leads, because it is refused

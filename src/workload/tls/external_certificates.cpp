@@ -63,11 +63,12 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
                   "spec.tls.mode is External, so the servers need Secret {} with the key ca.crt.",
                   authority)
             : fmt::format("spec.tls.mode is External, so the servers need Secret {} with tls.crt, "
-                          "tls.key and ca.crt. It lacks {}.",
+                          "tls.key and ca.crt. {}.",
                           server,
-                          !chain ? "tls.crt"
-                          : !key ? "tls.key"
-                                 : "ca.crt"),
+                          !chain && !key ? "Create it"
+                          : !chain       ? "It lacks tls.crt"
+                          : !key         ? "It lacks tls.key"
+                                         : "It lacks ca.crt"),
         chain && key && beside ? authority : server);
     co_return std::nullopt;
   }

@@ -2,6 +2,8 @@
 
 #include "run.hpp"
 
+#include "baokeeper/api/diagnosis/ranking.hpp"
+
 #include <fstream>
 
 namespace baokeeper::plugin {
@@ -38,7 +40,9 @@ kube::Object with_problems(kube::Object cluster, std::string_view problems, bool
   const auto reason = list.at(0).at("reason");
   kube::Object& status = kube::make_at(cluster, {"status"});
   status["problems"] = list;
-  status["reason"] = reason;
+  if (!api::ranking_of(Reason::from_text(reason.as_string())).quiet) {
+    status["reason"] = reason;
+  }
   for (auto& condition : status["conditions"].as_array()) {
     if (degraded && condition.at("type") == "Degraded") {
       condition.as_object()["status"] = "True";

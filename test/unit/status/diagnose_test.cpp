@@ -115,6 +115,25 @@ TEST(Diagnose, WithoutALeaderNobodyIsToldToBackUpOrToDeleteAVolume) {
   EXPECT_EQ(made.problems.at(2).ways, std::vector<api::WayOut>{{Remedy::BringBack}});
 }
 
+TEST(Diagnose, ARecoveryComesAfterWhatItsServersNeed) {
+  const auto made =
+      diagnose({fault("QuorumLost"), fault("TLSSecretMissing", {}, {{Remedy::Repair, "secret/s"}})},
+               {.is_leaderless = true, .recovery = {{Remedy::Recover}}},
+               {},
+               kNow);
+  EXPECT_EQ(first_ways(made), "Repair secret/s, Recover");
+}
+
+TEST(Diagnose, ACommandComesBeforeANewNodeAndAnEditIsNotForgotten) {
+  const auto made = of({fault("QuorumLost", {"c-0", "c-1"}),
+                        fault("Unschedulable",
+                              {"c-0"},
+                              {{Remedy::Repair, "pod/c-0"}, {Remedy::EditSpec, "spec.resources"}}),
+                        fault("ServerSealed", {"c-1"}, {{Remedy::Delete, "pod/c-1"}})},
+                       true);
+  EXPECT_EQ(first_ways(made), "Delete pod/c-1, Repair pod/c-0, EditSpec spec.resources");
+}
+
 TEST(Diagnose, WaitingDoesNotHideWhatNeedsAPerson) {
   const auto made = of({fault("BackupFailed", {}, {{Remedy::Wait}}), fault("SecretChanged")});
   EXPECT_EQ(first_ways(made), "Wait, Restart");
