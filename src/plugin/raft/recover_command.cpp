@@ -204,12 +204,17 @@ int run_recover(World& world, const Request& request) {
   if (status.phase == RecoveryPhase::AwaitingApproval && !request.has("again")) {
     return choose_survivor(world, request, status, standby);
   }
-  if (!may_ask_for(world, api::Action::Recover, *cluster)) {
-    return kNotDone;
-  }
-  const std::string asked = world.token();
-  if (const auto answer = annotate(world, name, api::kRecoverAnnotation, asked); !answer.ok()) {
-    return fail(world, explain(answer, "ask for a survey", flags));
+  // A second request would start the survey over, and the outage would last that much longer.
+  const bool surveys = status.phase == RecoveryPhase::Survey && status.waiting_reason.empty() &&
+                       !request.has("again");
+  const std::string asked = surveys ? status.request : world.token();
+  if (!surveys) {
+    if (!may_ask_for(world, api::Action::Recover, *cluster)) {
+      return kNotDone;
+    }
+    if (const auto answer = annotate(world, name, api::kRecoverAnnotation, asked); !answer.ok()) {
+      return fail(world, explain(answer, "ask for a survey", flags));
+    }
   }
   RecoveryStatus surveyed;
   const int code = follow(world, request, name, [&](const kube::Object& now, Time) {

@@ -45,6 +45,14 @@ TEST_F(PluginWorstDay, RecoverShowsTheSurveyAndAScriptHasToRepeatTheNonce) {
   EXPECT_EQ(stage.kubectl.asked("recover-from"), "");
 }
 
+TEST_F(PluginWorstDay, RecoverFollowsASurveyThatRuns) {
+  next("recovery", R"({"phase": "Survey", "request": "0a1b2c3d"})");
+  next("recovery", kSurveyed);
+  EXPECT_EQ(stage.run({"recover", "vault"}), kMistyped);
+  EXPECT_THAT(said(), HasSubstr("--from vault-2 --nonce feedf00d"));
+  EXPECT_EQ(stage.kubectl.asked("annotate"), "");
+}
+
 TEST_F(PluginWorstDay, RecoverApprovesWithTheNonceThatWasTyped) {
   next("recovery", kSurveyed);
   next("recovery", kRecovered);
