@@ -97,7 +97,7 @@ reasons:
   WorkloadNotOwned:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/blue-does-not-go.md
-    means: This cluster no longer controls Blue's StatefulSet, so it is left alone.
+    means: This cluster does not control Blue's StatefulSet, so it is left alone.
   CleanupFailed:
     under: [Upgrading=False, Degraded=True]
     recovery: docs/recovery/blue-does-not-go.md

@@ -13,8 +13,6 @@ FLAGS = ("blocks_ready", "needs_other_version")
 
 def row(name: str, entry: dict[str, Any]) -> str:
     members = [f'.under = " {" ".join(entry["under"])} "']
-    if "recovery" in entry:
-        members.append(f'.recovery = "{entry["recovery"]}"')
     members += [f".{flag} = true" for flag in FLAGS if entry.get(flag)]
     return f"/* {name} */ {{{', '.join(members)}}},\n"
 

@@ -96,6 +96,10 @@ boost::json::object mark_node_as_lost(const boost::json::object& pod, WallTime s
   return patch_of_ready(pod, kNodeLostReason, "The pod's node does not respond.", since);
 }
 
+bool is_node_ready(const boost::json::object& node) {
+  return condition_field(node, "Ready", "status") == "True";
+}
+
 std::optional<WallTime> node_lost_since(const boost::json::object& node) {
   return condition_field(node, "Ready", "status") == "Unknown"
              ? std::optional(ready_changed_at(node))

@@ -7,7 +7,6 @@ namespace {
 
 struct ReasonRow {
   const char* under = "";  // each place has a space before and after it
-  const char* recovery = "";
   bool blocks_ready = false;
   bool needs_other_version = false;
 };
@@ -40,8 +39,6 @@ bool Reason::appears_under(std::string_view place) const {
 bool Reason::blocks_ready() const { return kReasonRows[row_].blocks_ready; }
 
 bool Reason::needs_other_version() const { return kReasonRows[row_].needs_other_version; }
-
-std::string_view Reason::recovery_page() const { return kReasonRows[row_].recovery; }
 
 std::ostream& operator<<(std::ostream& out, const Reason& reason) { return out << reason.text(); }
 

@@ -60,9 +60,8 @@ bool has_ended(const Object& pod) {
 
 /// `is_silent`: other servers have answered, and this one has not.
 std::string state_of(const Object& pod, const Object* answer, bool is_silent) {
-  if (const auto since = lost_since(pod)) {
-    return "node " + std::string(text_at(pod, {"spec", "nodeName"})) + " has not responded since " +
-           format_rfc3339(*since);
+  if (lost_since(pod)) {
+    return "does not respond on node " + std::string(text_at(pod, {"spec", "nodeName"}));
   }
   if (kube::is_deleting(pod)) {
     return "being stopped";

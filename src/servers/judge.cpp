@@ -266,7 +266,7 @@ bool is_broken(const ServerSet& set, int ordinal) {
 
 std::string words_of(const PodView& pod) {
   if (pod.lost_since) {
-    return fmt::format(": its node {} does not respond.", pod.node);
+    return fmt::format(": its node {} stopped responding.", pod.node);
   }
   if (pod.waiting_reason.empty() && pod.last_words.empty()) {
     return ".";

@@ -39,7 +39,8 @@ struct Pass {
       false;                // Secrets that pods mount are read again: a slow pass, or a pod waits
   bool seal_waits = false;  // spec asks for another seal: `cluster` has the one of the servers
   bool forbidden = false;   // the API server refused the operator a right
-  std::set<std::string> lost_pods{};  // of servers whose node does not respond
+  std::set<std::string> lost_pods{};           // of servers whose node does not respond
+  std::optional<api::Problem> young_outage{};  // a majority is away, but not yet for long
   bool outdated = false;       // what earlier steps have read has changed: it counts as Next::Again
   std::optional<Error> error;  // the API server let us down: retry with backoff
   std::optional<async::Duration> requeue;

@@ -90,6 +90,11 @@ api::WayOut remove(std::string objects, std::string when) {
   return {Remedy::Delete, std::move(objects), {}, std::move(when)};
 }
 
+api::WayOut create_secret(const std::string& name, std::string keys) {
+  return keys.empty() ? repair({}, "Create Secret " + name)
+                      : api::WayOut{Remedy::CreateSecret, "secret/" + name, std::move(keys)};
+}
+
 api::WayOut delete_pods(const std::vector<std::string>& pods, std::string when) {
   return remove(fmt::format("pod/{}", fmt::join(pods, " pod/")), std::move(when));
 }

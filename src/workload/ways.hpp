@@ -44,6 +44,8 @@ api::WayOut edit(std::string field, std::string when = {});
 api::WayOut set(std::string field, const kube::json::value& value, std::string when = {});
 api::WayOut annotate(std::string_view name, std::string value, std::string when = {});
 api::WayOut remove(std::string objects, std::string when = {});
+/// For one that does not exist. `keys` have blanks between them.
+api::WayOut create_secret(const std::string& name, std::string keys);
 api::WayOut delete_pods(const std::vector<std::string>& pods, std::string when = {});
 /// Deletes the pod of a server that hangs, without waiting for it to end.
 api::WayOut kill(const std::string& pod, std::string when = {});

@@ -173,6 +173,7 @@ bool Advice::take(const api::RankedProblem& problem, const api::WayOut& way) {
   switch (way.action) {
     case Remedy::Repair:
     case Remedy::ReadLog:
+    case Remedy::CreateSecret:
       return repair(problem, way);
     case Remedy::EditSpec:
       if (way.value.empty()) {
@@ -264,6 +265,7 @@ bool Advice::take(const api::RankedProblem& problem, const api::WayOut& way) {
       break;
     case Remedy::Wait:
     case Remedy::BringBack:
+    case Remedy::SaveSnapshot:
     case Remedy::ListBackups:
     case Remedy::TakeKit:
     case Remedy::ListLeases:

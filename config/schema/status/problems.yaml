@@ -40,9 +40,9 @@ WayOut:
     action:
       description: What to do, for example Wait, Repair, EditSpec, Annotate, Delete, Retry, Rollback or Recover.
       type: string
-      enum: [Wait, Repair, ReadLog, BringBack, EditSpec, Annotate, Delete, Retry, Rollback, Promote, Acknowledge, Recover, Rejoin,
-             Replace, Backup, ListBackups, ResumeRestore, AbandonRestore, Restart, Resume, CreateLogin, TakeKit, ListLeases,
-             EnterKeys, RunBao]
+      enum: [Wait, Repair, ReadLog, BringBack, EditSpec, Annotate, Delete, CreateSecret, Retry, Rollback, Promote, Acknowledge, Recover,
+             Rejoin, Replace, Backup, SaveSnapshot, ListBackups, ResumeRestore, AbandonRestore, Restart, Resume, CreateLogin, TakeKit,
+             ListLeases, EnterKeys, RunBao]
     subject:
       description: The object, field or annotation to do it with, for example pod/vault-0 or spec.replicas.
       type: string

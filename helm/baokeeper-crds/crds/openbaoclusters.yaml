@@ -9443,6 +9443,7 @@ spec:
                             - EditSpec
                             - Annotate
                             - Delete
+                            - CreateSecret
                             - Retry
                             - Rollback
                             - Promote
@@ -9451,6 +9452,7 @@ spec:
                             - Rejoin
                             - Replace
                             - Backup
+                            - SaveSnapshot
                             - ListBackups
                             - ResumeRestore
                             - AbandonRestore

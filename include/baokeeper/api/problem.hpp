@@ -16,10 +16,11 @@ BOOST_DEFINE_ENUM_CLASS(
     Wait,            // nothing: the problem ends by itself
     Repair,          // what the message says; subject: an object to describe, if one tells more
     ReadLog,         // subject: the pod whose server logs the cause
-    BringBack,       // the servers that are away; subject: a pod or a node to describe
+    BringBack,       // the servers that are away; subject: a pod, or nodes, to describe
     EditSpec,        // subject: "spec.replicas"; value: JSON, "null" to remove, "" if not known
     Annotate,        // the cluster; subject: the annotation; value: "" to remove it
     Delete,          // subject: objects with blanks between; value: "", "force" or "kill"
+    CreateSecret,    // subject: the Secret; value: its keys with blanks between
     Retry,           // the upgrade or the move
     Rollback,        // the upgrade or the move
     Promote,         // the new servers, or let the old ones go
@@ -28,6 +29,7 @@ BOOST_DEFINE_ENUM_CLASS(
     Rejoin,          // this site gives its writes up; subject: "NAMESPACE/NAME" of another site
     Replace,         // volumes; subject: one server, or "" for all
     Backup,          // now
+    SaveSnapshot,    // to a file on the person's machine
     ListBackups,     // to see what the store has
     ResumeRestore,   // subject: the OpenBaoRestore
     AbandonRestore,  // subject: the OpenBaoRestore

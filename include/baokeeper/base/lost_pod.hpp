@@ -35,6 +35,8 @@ boost::json::object mark_as_lost(const boost::json::object& pod,
 boost::json::object mark_node_as_lost(const boost::json::object& pod,
                                       std::chrono::system_clock::time_point since);
 
+bool is_node_ready(const boost::json::object& node);
+
 /// When Kubernetes stopped hearing from the kubelet of this Node.
 std::optional<std::chrono::system_clock::time_point> node_lost_since(
     const boost::json::object& node);

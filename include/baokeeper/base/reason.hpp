@@ -55,8 +55,6 @@ class Reason {
   bool blocks_ready() const;
   /// An upgrade to the same version would fail in the same way.
   bool needs_other_version() const;
-  /// The page that says what to do, from the root of the repository; "" if it has none.
-  std::string_view recovery_page() const;
 
   friend bool operator==(const Reason& a, const Reason& b) { return a.text() == b.text(); }
   /// A template, so that a literal takes the checked comparison above.

@@ -52,7 +52,7 @@ api::WallTime snapshot_timeout_start(const api::Progress& progress,
 }
 
 std::string timeout_message(const Deadline& deadline, std::string_view unfinished) {
-  return fmt::format("Not done in {}: {}", shown_time(deadline.timeout), unfinished);
+  return fmt::format("Timed out after {}: {}", shown_time(deadline.timeout), unfinished);
 }
 
 std::string shown_time(std::chrono::seconds time) {

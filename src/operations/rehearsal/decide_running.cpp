@@ -66,7 +66,7 @@ class Phases {
   Step wait(std::string what, seconds patience, Reason reason = kNotPossible) {
     if (has_lasted(patience)) {
       return stop(std::move(reason),
-                  fmt::format("Not done in {}: {}", phased::shown_time(patience), what));
+                  fmt::format("Timed out after {}: {}", phased::shown_time(patience), what));
     }
     status_.waiting_for = std::move(what);
     return {status_};

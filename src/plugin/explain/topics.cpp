@@ -99,9 +99,12 @@ std::optional<std::string> reason_text(std::string_view typed) {
   if (!cells[2].empty()) {
     text += paragraph("What to do", markdown::plain(cells[2], kReasonsPage), kColumn);
   }
-  for (const std::string& link : markdown::links_of(row, kReasonsPage)) {
-    text += linked_text(link);
-  }
+  // One page is enough to begin with. The runbook of a blue-green upgrade helps only there, so it
+  // is shown only where the entry has no other advice.
+  const std::string own = cells[2].substr(0, cells[2].find("[Blue-green runbook]"));
+  auto links = markdown::links_of(trimmed_view(own).empty() ? cells[2] : own, kReasonsPage);
+  links = links.empty() ? markdown::links_of(cells[1], kReasonsPage) : links;
+  text += links.empty() ? "" : linked_text(links.front());
   return text;
 }
 

@@ -56,7 +56,12 @@ std::string next_step(const Object& cluster, const View& view, const std::string
     return "read what to do: kubectl baokeeper explain " + view.operations.front().failure;
   }
   if (view.state != State::Ready || is_progress) {
-    return "the operator reports no problem so far. To wait until it is done or reports one: " +
+    const std::string words =
+        view.state == State::Starting || !view.operations.empty()
+            ? "the operator reports no problem so far."
+            : "wait. A server that is away looks like a restart at first, so the operator reports "
+              "only what lasts.";
+    return words + " To wait until it is done or reports a problem: " +
            command_for("status", view.name, flags) + " --wait";
   }
   return view.problems.empty()

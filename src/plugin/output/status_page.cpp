@@ -299,7 +299,9 @@ std::string status_page(const Seen& seen, const Style& style) {
       cluster && api::is_kept_copy(*cluster)) {
     text += paragraph("copy", copy_text(*cluster), kIndent);
   }
-  text += paragraph("backup", backup_text(seen.cluster, view, seen.now), kIndent);
+  const bool backs_up = std::ranges::count(view.operations, "backup", &Operation::kind) > 0;
+  text += paragraph(
+      backs_up ? "last backup" : "backup", backup_text(seen.cluster, view, seen.now), kIndent);
   text += paragraph("certificate", certificate_text(seen.cluster, view, seen.now), kIndent);
   if (const std::string summary = seen.manifests.summary(); !summary.empty()) {
     text += paragraph("manifests", summary, kIndent);

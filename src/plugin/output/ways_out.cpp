@@ -29,6 +29,8 @@ std::string bare_name(std::string_view object) {
   return name_word(object.substr(object.find('/') + 1));
 }
 
+std::string from_file(std::string_view key) { return "--from-file=" + one_word(key); }
+
 /// The parts between blanks. Quotes keep a part together, as in a shell.
 std::vector<std::string> parts_of(std::string_view text) {
   std::vector<std::string> parts(1);
@@ -198,13 +200,22 @@ Instruction step_for(const api::WayOut& way, const ObjectKey& cluster, const std
       return {"read the cause in the server's log",
               to.kubectl("logs " + bare_name(way.subject) + container)};
     case Remedy::BringBack:
-      return with_description("bring back the servers that are away", way, to);
+      return with_description(!way.subject.starts_with("node/")
+                                  ? "bring back the servers that are away"
+                              : way.subject.contains(' ') ? "bring the nodes back"
+                                                          : "bring the node back",
+                              way,
+                              to);
     case Remedy::EditSpec:
       return spec_edit(way, to);
     case Remedy::Annotate:
       return cluster_annotation(way, to);
     case Remedy::Delete:
       return deletion(way, to);
+    case Remedy::CreateSecret:
+      return {"create the Secret, in a folder that has a file for each of its keys",
+              to.kubectl("create secret generic " + bare_name(way.subject) +
+                         words_for_shell(way.value, from_file))};
     case Remedy::Retry:
       return {"try again", to.plugin("upgrade retry")};
     case Remedy::Rollback:
@@ -222,6 +233,10 @@ Instruction step_for(const api::WayOut& way, const ObjectKey& cluster, const std
                                                to.plugin("replace", " " + bare_name(way.subject))};
     case Remedy::Backup:
       return {"take a backup", to.plugin("backup") + " --wait"};
+    case Remedy::SaveSnapshot:
+      return {"save a snapshot on your machine, with an administrator's token in BAO_TOKEN",
+              to.plugin("exec") + " -- bao operator raft snapshot save /dev/stdout > " + to.name +
+                  ".snap"};
     case Remedy::ListBackups:
       return {"list the snapshots in the object store", to.plugin("backups")};
     case Remedy::ResumeRestore:

@@ -20,7 +20,7 @@ using Names = std::vector<std::string>;
 
 constexpr std::size_t kMostProblems = 20;  // as in the schema of status.problems
 constexpr std::size_t kShortMessage = 300;
-constexpr std::size_t kLongestMessage = 600;
+constexpr std::size_t kLongestMessage = 600;  // status.problems keeps all of a longer one
 
 /// A stop may have the reason of a problem that is over, such as QuorumLost.
 const api::Ranking& ranking_of(const Finding& finding) {
@@ -128,17 +128,6 @@ api::RankedProblem entry_of(const Finding& finding,
           .ways = problem.ways};
 }
 
-/// Others' words can be of any length. The entry in status.problems keeps all of them.
-std::string cut_short(std::string text) {
-  constexpr std::string_view kMark = " ...";
-  if (text.size() > kLongestMessage) {
-    const auto blank = text.rfind(' ', kLongestMessage - kMark.size());
-    text.resize(blank == std::string::npos ? 0 : blank);
-    text += kMark;
-  }
-  return text;
-}
-
 /// The sentences of the worst reason, and the names of the others. Helm and Flux show no more.
 api::Problem worst_fault(const std::vector<Finding>& ranked) {
   if (ranked.empty() || !ranked.front().is_fault()) {
@@ -159,10 +148,10 @@ api::Problem worst_fault(const std::vector<Finding>& ranked) {
   constexpr std::size_t kRoomForCount = 15;
   const std::string worst = sentences(messages, kShortMessage - kRoomForCount);
   if (others.empty()) {
-    return {reason, cut_short(worst)};
+    return {reason, abridged(worst, kLongestMessage)};
   }
   const std::string all = sentences({worst, fmt::format("Also: {}.", some_of(others))});
-  return {reason, cut_short(all.size() > kShortMessage ? worst : all)};
+  return {reason, abridged(all.size() > kShortMessage ? worst : all, kLongestMessage)};
 }
 
 }  // namespace

@@ -24,8 +24,8 @@ bool needs_all_servers(const WayOut& way) {
 bool needs_leader(const WayOut& way) {
   return way.action == Remedy::Retry || way.action == Remedy::Promote ||
          way.action == Remedy::Replace || way.action == Remedy::Backup ||
-         way.action == Remedy::CreateLogin || way.action == Remedy::ListLeases ||
-         way.action == Remedy::RunBao;
+         way.action == Remedy::SaveSnapshot || way.action == Remedy::CreateLogin ||
+         way.action == Remedy::ListLeases || way.action == Remedy::RunBao;
 }
 
 bool is_lost_quorum(const Finding& finding) {

@@ -37,7 +37,8 @@ async::Task<std::optional<Sensitive<std::string>>> read_value(Pass& pass,
                              key,
                              name,
                              found ? "has no such key" : "does not exist"),
-                 {way::repair(), way::edit("spec.moveFrom", "If it names the wrong Secret")}));
+                 {found ? way::repair("secret/" + name) : way::create_secret(name, key),
+                  way::edit("spec.moveFrom", "If it names the wrong Secret")}));
     pass.poll_after(std::chrono::seconds{10});
     co_return std::nullopt;
   }

@@ -72,7 +72,8 @@ struct LostServer {
   std::string pod;
   std::string node;
   WallTime since;
-  bool answers = false;  // so its machine is on
+  bool answers = false;        // so its machine is on
+  bool is_node_ready = false;  // Kubernetes still heard the node, long after `since`
 };
 
 /// One kNodeNotResponding for all of them. REQUIRES: there is one.

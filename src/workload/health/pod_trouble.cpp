@@ -14,6 +14,7 @@
 #include "baokeeper/servers/judge.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -211,16 +212,15 @@ std::optional<api::Problem> volume_awaited(const PodView& pod,
 
 api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
   std::vector<std::string> nodes, pods;
-  Ways ways, last_resorts;
+  Ways last_resorts;
   for (const LostServer& server : lost) {
     pods.push_back(server.pod);
     if (std::ranges::count(nodes, server.node) > 0) {
       continue;
     }
     nodes.push_back(server.node);
-    ways.push_back(way::bring_back("node/" + server.node));
     const auto shows_life = [&server](const LostServer& one) {
-      return one.node == server.node && one.answers;
+      return one.node == server.node && (one.answers || one.is_node_ready);
     };
     if (std::ranges::none_of(lost, shows_life)) {
       last_resorts.push_back(way::remove(
@@ -229,17 +229,29 @@ api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
     }
   }
   const bool one = nodes.size() == 1;
-  return degrading(
-      kNodeNotResponding,
-      fmt::format("{} {}, which {} {}, {} not responded since {}.",
-                  one ? "Node" : "Nodes",
-                  some_of(nodes),
-                  one ? "runs" : "run",
-                  some_of(pods),
-                  one ? "has" : "have",
-                  format_rfc3339(std::ranges::max(lost, {}, &LostServer::since).since)),
-      joined(std::move(ways), last_resorts),
-      pods);
+  const std::string objects = fmt::format("node/{}", fmt::join(nodes, " node/"));
+  const std::string since = format_rfc3339(std::ranges::max(lost, {}, &LostServer::since).since);
+  if (std::ranges::all_of(lost, &LostServer::is_node_ready)) {
+    return degrading(kNodeNotResponding,
+                     fmt::format("The other servers have not heard from {} since {}, although "
+                                 "Kubernetes has {} {} as Ready.",
+                                 some_of(pods),
+                                 since,
+                                 one ? "node" : "nodes",
+                                 some_of(nodes)),
+                     {way::repair(objects, "Check the load and the pod network there")},
+                     pods);
+  }
+  return degrading(kNodeNotResponding,
+                   fmt::format("{} {}, which {} {}, {} not responded since {}.",
+                               one ? "Node" : "Nodes",
+                               some_of(nodes),
+                               one ? "runs" : "run",
+                               some_of(pods),
+                               one ? "has" : "have",
+                               since),
+                   joined({way::bring_back(objects)}, last_resorts),
+                   pods);
 }
 
 api::Problem unschedulable_problem(const PodView& pod,

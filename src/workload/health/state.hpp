@@ -53,6 +53,12 @@ struct MemoryKill {
   bool told = false;
 };
 
+/// What Kubernetes says of the node of a server that the others have lost.
+struct NodeReading {
+  WallTime due{};         // of the next read
+  bool is_ready = false;  // false also while that is not known
+};
+
 /// Kept between passes.
 struct HealthMemory {
   std::map<int, ServerMemory> servers;
@@ -62,6 +68,7 @@ struct HealthMemory {
   unsigned waits = 0;    // passes in a row that waited for a server; spaces the questions out
   WallTime told_kill{};  // of a hung leader
   std::optional<async::TimePoint> next_node_read;  // while a server is silent
+  std::map<std::string, NodeReading> nodes;
   LeaderMemory leader;
   LeaderWatch leader_watch;
   MemoryKill memory_kill;

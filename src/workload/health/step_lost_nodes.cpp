@@ -1,7 +1,7 @@
 // Reports servers whose node does not respond. As a rule the leader's pod has marked such a pod
 // (base/lost_pod.hpp). Where it could not, because nobody leads or the pod was not Ready before,
 // two witnesses count: another pod hears nothing of it, and neither does the operator. Nodes are
-// not watched. One is read only while its server is neither Ready nor answers.
+// not watched. One is read only while its server is lost, or neither Ready nor answers.
 #include "../raft/ask_gate.hpp"
 #include "../steps.hpp"
 #include "../ways.hpp"
@@ -68,13 +68,17 @@ std::vector<PodView> silent_pods(const Observation& seen) {
   return silent;
 }
 
-/// Errors are left to the next poll. An operator that is limited to namespaces may read no Node.
-async::Task<void> mark_if_node_is_lost(Pass& pass, PodView pod) {
+/// Empty after an error. An operator that is limited to namespaces may read no Node.
+async::Task<kube::Object> read_node(Pass& pass, std::string name) {
   kube::ListOptions options;  // the operator may list Nodes, but not get them
-  options.field_selector = "metadata.name=" + pod.node;
-  const auto nodes = co_await pass.services.api.list(kube::kNodes, {}, std::move(options));
-  const auto since =
-      nodes && !nodes->items.empty() ? node_lost_since(nodes->items.front()) : std::nullopt;
+  options.field_selector = "metadata.name=" + name;
+  auto nodes = co_await pass.services.api.list(kube::kNodes, {}, std::move(options));
+  co_return nodes && !nodes->items.empty() ? std::move(nodes->items.front()) : kube::Object();
+}
+
+/// Errors are left to the next poll.
+async::Task<void> mark_if_node_is_lost(Pass& pass, PodView pod) {
+  const auto since = node_lost_since(co_await read_node(pass, pod.node));
   if (!since) {
     co_return;
   }
@@ -128,25 +132,51 @@ void report_unstarted(Pass& pass, const Observation& seen) {
   }
 }
 
-void report_lost(Pass& pass, const Observation& seen) {
+std::vector<LostServer> lost_servers(Pass& pass, const Observation& seen) {
   std::vector<LostServer> lost;
-  std::string subject;
-  bool is_overdue = false;
   for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
     for (const auto& [ordinal, pod] : set->pods) {
-      const auto since = pod.lost_since ? pod.lost_since : silent_to_both(pass, seen, pod);
-      if (!since) {
-        continue;
+      if (const auto since = pod.lost_since ? pod.lost_since : silent_to_both(pass, seen, pod)) {
+        lost.push_back({pod.name, pod.node, *since, has_answered(*set, pod)});
       }
-      const auto left = *since + kTimeToComeBack - seen.now;
-      if (left.count() > 0) {
-        pass.requeue_after(left);
-      }
-      is_overdue = is_overdue || left.count() <= 0;
-      pass.lost_pods.insert(pod.name);
-      lost.push_back({pod.name, pod.node, *since, has_answered(*set, pod)});
-      subject += fmt::format("{} on {} ", pod.name, pod.node);
     }
+  }
+  return lost;
+}
+
+/// A node that is overloaded, or whose pod network is broken, looks to Raft like one that is off.
+/// Kubernetes can tell them apart once it has had the time to miss the kubelet.
+async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServer> lost) {
+  auto& readings = pass.memory.health.nodes;
+  std::erase_if(readings, [&lost](const auto& entry) {
+    return std::ranges::count(lost, entry.first, &LostServer::node) == 0;
+  });
+  for (LostServer& server : lost) {
+    const WallTime now = pass.services.clock.wall_now();
+    readings.try_emplace(server.node, NodeReading{server.since + kTimeForKubelet});
+    if (now >= readings[server.node].due) {
+      const kube::Object node = co_await read_node(pass, server.node);
+      const bool is_ready = is_node_ready(node);
+      readings[server.node] = {now + (is_ready ? kBetweenNodeReads : kTimeToComeBack), is_ready};
+    }
+    server.is_node_ready = readings[server.node].is_ready;
+    pass.requeue_after(readings[server.node].due - now);
+  }
+  co_return lost;
+}
+
+void report_lost(Pass& pass, const std::vector<LostServer>& lost) {
+  std::string subject;
+  bool is_overdue = false;
+  for (const LostServer& server : lost) {
+    const auto left = server.since + kTimeToComeBack - pass.services.clock.wall_now();
+    if (left.count() > 0) {
+      pass.requeue_after(left);
+    }
+    is_overdue = is_overdue || left.count() <= 0;
+    pass.lost_pods.insert(server.pod);
+    subject +=
+        fmt::format("{} on {}{} ", server.pod, server.node, server.is_node_ready ? " (Ready)" : "");
   }
   if (lost.empty()) {
     return;
@@ -201,9 +231,11 @@ bool is_time_to_hand_over(Pass& pass, const Observation& seen, WallTime lost_sin
 
 async::Task<Next> step_lost_nodes(Pass& pass) {
   co_await read_nodes_of_silent_pods(pass);
+  std::vector<LostServer> lost = lost_servers(pass, pass.observe());
+  lost = co_await with_nodes(pass, std::move(lost));
   const Observation& seen = pass.observe();
   pass.lost_pods.clear();
-  report_lost(pass, seen);
+  report_lost(pass, lost);
   report_unstarted(pass, seen);
   report_blocked_checks(pass, seen);
   auto leader = pass.lost_pods.empty() ? std::nullopt : active_pod(seen);

@@ -10,6 +10,7 @@
 #include "leader_checks.hpp"
 
 #include "baokeeper/api/blue_green.hpp"
+#include "baokeeper/api/diagnosis/ranking.hpp"
 #include "baokeeper/api/move_in.hpp"
 #include "baokeeper/api/raft/standby.hpp"
 #include "baokeeper/base/duration.hpp"
@@ -105,6 +106,12 @@ bool opened_by_move(const api::Cluster& cluster) {
   return api::awaits_data(cluster) && move && move->seal == api::kShamir;
 }
 
+/// Unlike Problems::is_reported(), this knows what was reported during a pause.
+bool is_listed(const api::Cluster& cluster, const Reason& reason) {
+  const auto listed = api::ranked_problems(cluster.status);
+  return std::ranges::count(listed, reason, &api::RankedProblem::reason) > 0;
+}
+
 /// Only what lasts is told; what is over starts anew the next time.
 std::vector<api::Problem> lasting_trouble(Pass& pass) {
   const Observation& seen = pass.observe();
@@ -122,6 +129,7 @@ std::vector<api::Problem> lasting_trouble(Pass& pass) {
     std::erase_if(found, [](const api::Problem& one) { return one.reason == "ServerSealed"; });
   }
   std::vector<api::Problem> lasting;
+  pass.young_outage.reset();
   for (const Reason& reason : std::initializer_list<Reason>{servers::kCannotLead,
                                                             "ServerSealed",
                                                             kOldNames,
@@ -133,9 +141,14 @@ std::vector<api::Problem> lasting_trouble(Pass& pass) {
     const bool there = trouble != found.end();
     // A server that cannot lead may be why nobody leads, so it is not reported later than that.
     const bool of_setup = std::string_view(reason) == servers::kCannotLead;
-    if (pass.debounce(
-            reason, there ? trouble->subject : "", of_setup ? kSetupPatience : kTroublePatience)) {
+    const bool lasts = pass.debounce(
+        reason, there ? trouble->subject : "", of_setup ? kSetupPatience : kTroublePatience);
+    const bool lacks_majority =
+        there && reason == "QuorumLost" && 2 * trouble->subjects.size() >= seen.pods.size();
+    if (lasts || (lacks_majority && is_listed(pass.cluster, reason))) {
       lasting.push_back(*trouble);
+    } else if (lacks_majority) {
+      pass.young_outage = *trouble;
     }
   }
   return lasting;
@@ -186,6 +199,7 @@ async::Task<void> note_trouble(Pass& pass) {
     });
     pass.memory.timers.reset(Reason("QuorumLost"));
     pass.memory.timers.reset(kNoLeaderElected);
+    pass.young_outage.reset();
     pass.facts.leaderless = true;
   }
   for (const api::Problem& trouble : lasting) {

@@ -1,6 +1,7 @@
 // The state of the steps in this folder. Lifetime: members of Memory and Pass.
 #pragma once
 
+#include "baokeeper/api/problem.hpp"
 #include "baokeeper/resources/accepted.hpp"
 
 #include <chrono>
@@ -18,6 +19,7 @@ struct ReferencesMemory {
   std::int64_t generation = 0;  // of the spec that named them
   bool as_accepted = false;
   std::string unusable{};  // a sentence about the first that keeps pods from starting
+  api::WayOut to_usable{};
   std::string trust_hash{};
   std::optional<std::chrono::system_clock::time_point> certificate_ends{};
   std::chrono::system_clock::duration certificate_notice{};  // how long before that it is reported

@@ -18,6 +18,7 @@
 #include "baokeeper/pki/chain.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 namespace baokeeper::workload {
 namespace {
@@ -83,6 +84,10 @@ async::Task<bool> read_references(Pass& pass, std::vector<Reference> references)
     if (!why.empty() && found.unusable.empty()) {
       found.unusable = fmt::format(
           "{} names {} {}, which {}.", reference.field, resource.kind, reference.name, why);
+      found.to_usable =
+          !object && reference.kind == Reference::Kind::Secret
+              ? way::create_secret(reference.name, fmt::to_string(fmt::join(reference.keys, " ")))
+              : way::repair({}, object ? "Correct it" : "Create it");
     }
     if (!object || !why.empty() || reference.content == Reference::Content::Any) {
       continue;
@@ -108,11 +113,11 @@ async::Task<bool> read_references(Pass& pass, std::vector<Reference> references)
 void report_references(Pass& pass, const ReferencesMemory& known) {
   const bool overdue = pass.timed_out(kNotUsable.text(), known.unusable, kTimeToArrive);
   if (!known.unusable.empty()) {
-    pass.problem({.reason = kNotUsable,
-                  .message = known.unusable + " No server starts or restarts without it.",
-                  .needs_person = pass.workload.initialized || overdue,
-                  .ways = {way::repair({}, "Create or correct it"),
-                           way::edit("spec", "Or, to correct or remove the reference")}});
+    pass.problem(
+        {.reason = kNotUsable,
+         .message = known.unusable + " No server starts or restarts without it.",
+         .needs_person = pass.workload.initialized || overdue,
+         .ways = {known.to_usable, way::edit("spec", "Or, to correct or remove the reference")}});
     pass.poll_after(kReferencesPoll);
   } else if (known.certificate_ends && *known.certificate_ends < pass.services.clock.wall_now()) {
     pass.problem(degrading(

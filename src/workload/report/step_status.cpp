@@ -17,6 +17,7 @@
 #include "raft_facts.hpp"
 #include "transitions.hpp"
 
+#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/diagnosis/ranking.hpp"
@@ -99,9 +100,29 @@ void note_blocked_restart(Pass& pass) {
   const std::string since =
       pass.rollout.restart_waits.empty() ? "" : "after " + pass.memory.raft.taken_down;
   if (pass.debounce("RestartBlocked", since, kBlockedPatience)) {
-    pass.problem(
+    const bool ends_by_itself = pass.rollout.restart_waits_for == "CrashedLately";
+    pass.problem(degrading(
         "RestartBlocked",
-        "A restart of the servers has been waiting for minutes: " + pass.rollout.restart_waits);
+        "A restart of the servers has been waiting for minutes: " + pass.rollout.restart_waits,
+        {ends_by_itself             ? way::wait()
+         : pass.facts.settings_fail ? way::edit("spec")
+                                    : way::repair()}));
+  }
+}
+
+/// A lost quorum is given time to end by itself, unless a lesser problem would come first
+/// meanwhile: its advice could delete what a recovery needs.
+void note_young_outage(Pass& pass) {
+  const auto is_lesser = [](const api::Problem& problem) {
+    return api::ranking_of(problem.reason).problem_class > api::ProblemClass::Outage;
+  };
+  const auto names_its_servers = [&](const api::Problem& problem) {
+    const auto& away = pass.young_outage->subjects;
+    return is_lesser(problem) && std::ranges::find_first_of(away, problem.subjects) != away.end();
+  };
+  if (pass.young_outage && std::ranges::any_of(pass.problems.current(), names_its_servers)) {
+    pass.problem(*pass.young_outage);
+    pass.facts.leaderless = true;
   }
 }
 
@@ -128,11 +149,17 @@ void note_store_problems(Pass& pass) {
     return;
   }
   const bool was_unusable = pass.problems.is_reported(api::kBackupStoreUnusable);
-  for (const auto& problem : {api::store_problem(api::backup_status(pass.cluster), was_unusable),
-                              api::other_data_problem(pass.cluster)}) {
-    if (problem) {
-      pass.problems.found(*problem);
+  if (auto problem = api::store_problem(api::backup_status(pass.cluster), was_unusable)) {
+    const auto blocker = api::blocker(api::Action::Backup, pass.cluster, {.takes_lock = true});
+    if (blocker && !blocker->refused && blocker->state != api::State::BackingUp) {
+      constexpr std::size_t kLongestFailure = 220;
+      problem->message = abridged(problem->message, kLongestFailure) +
+                         " A correction is tested only after the operation that is under way.";
     }
+    pass.problems.found(std::move(*problem));
+  }
+  if (auto problem = api::other_data_problem(pass.cluster)) {
+    pass.problems.found(std::move(*problem));
   }
 }
 
@@ -323,6 +350,7 @@ async::Task<Next> step_status(Pass& pass) {
   const bool idle = (pass.facts.refused && !pass.as_accepted) || pass.facts.paused;
   if (!idle) {
     note_pod_trouble(pass, seen);
+    note_young_outage(pass);
     look_at_app_armor(pass, seen);
     note_blocked_restart(pass);
     note_missing_prerequisites(pass);

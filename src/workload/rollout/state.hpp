@@ -5,6 +5,7 @@
 
 #include "baokeeper/async/clock.hpp"
 #include "baokeeper/base/duration.hpp"
+#include "baokeeper/base/reason.hpp"
 
 #include <map>
 #include <optional>
@@ -30,6 +31,7 @@ struct RolloutMemory {
 /// For later steps of the same pass.
 struct RolloutResult {
   std::string restart_waits;     // what a restart of servers waits for
+  Reason restart_waits_for;      // the same as RolloutDecision::reason
   bool waits_for_vote = false;   // the gate waits for a vote, which step_votes may have to give
   std::optional<int> partition;  // the rollout's decision, for the next rendering
   bool on_delete = false;        // the same: pods that are deleted get the newest template

@@ -216,6 +216,7 @@ async::Task<Next> step_rollout(Pass& pass) {
   } else if (decision.kind == RolloutDecisionKind::Wait) {
     pass.facts.restarting = fmt::format("{} {}", progress_of(pass, seen), decision.message);
     pass.facts.settings_fail = decision.reason == kTemplateFails;
+    pass.rollout.restart_waits_for = decision.reason;
     if (pass.memory.rollout.blind_restarts && decision.reason == "ServerNotBack") {
       pass.facts.restarting +=
           " Without a login to OpenBao, the operator waits 30 s after each restart.";

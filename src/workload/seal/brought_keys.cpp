@@ -33,7 +33,8 @@ std::optional<std::string> from_hex(std::string_view text) {
 void note_no_key(Pass& pass,
                  std::string_view field,
                  const std::string& name,
-                 std::string_view why) {
+                 std::string_view why,
+                 bool exists = true) {
   pass.problem(stalling(
       "SealCredentialsInvalid",
       fmt::format("Secret {} of {} {}. It needs {} bytes under \"key\", raw or in hex or base64.",
@@ -41,7 +42,7 @@ void note_no_key(Pass& pass,
                   field,
                   why,
                   kSealKeyBytes),
-      {way::repair("secret/" + name),
+      {exists ? way::repair("secret/" + name) : way::create_secret(name, "key"),
        way::edit(std::string(field), "If it names the wrong Secret")}));
   pass.poll_after(kKeysPoll);
 }
@@ -57,7 +58,7 @@ async::Task<std::optional<Sensitive<std::string>>> read_key(Pass& pass,
   }
   auto text = found ? secret_value(*found, "key") : std::nullopt;
   if (!text) {
-    note_no_key(pass, field, name, found ? "has no \"key\"" : "does not exist");
+    note_no_key(pass, field, name, found ? "has no \"key\"" : "does not exist", found.ok());
   } else if (field == kPreviousKeyField && parse_seal_key(*text)) {
     note_startup_secret(pass, describe_startup_secret(*found));  // the servers mount this one
   }

@@ -11,8 +11,9 @@
 namespace baokeeper::workload {
 
 struct CredentialsLook {
-  bool unread = false;            // the API server gave no answer, which is noted on the pass
-  std::string trouble;            // why no server could start with it; "" where one can
+  bool unread = false;  // the API server gave no answer, which is noted on the pass
+  std::string trouble;  // why no server could start with it; "" where one can
+  bool is_missing = false;
   std::vector<std::string> keys;  // names alone
   status::StartupSecret found;    // where there is no trouble
 };
@@ -37,6 +38,6 @@ inline constexpr const char* kNeedsOwnSecret =
 async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluster);
 
 /// The problem for CredentialsLook::trouble.
-api::Problem unusable_credentials(const api::Cluster& cluster, std::string trouble);
+api::Problem unusable_credentials(const api::Cluster& cluster, const CredentialsLook& look);
 
 }  // namespace baokeeper::workload

@@ -86,7 +86,7 @@ async::Task<void> begin_change(Pass& pass) {
     co_return;
   }
   if (!next.trouble.empty()) {
-    pass.problem(unusable_credentials(wanted, next.trouble));
+    pass.problem(unusable_credentials(wanted, next));
     co_return;
   }
   const auto can_open = co_await has_recovery_key(pass);

@@ -142,6 +142,7 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
   const std::string trouble =
       found ? trouble_with(*found, api::seal_kind(cluster)) : "does not exist";
   if (!trouble.empty()) {
+    look.is_missing = !found;
     look.trouble = fmt::format(
         "Secret {} of spec.unseal {}. No server starts or restarts without it.", name, trouble);
   } else {
@@ -151,10 +152,11 @@ async::Task<CredentialsLook> look_at_credentials(Pass& pass, api::Cluster cluste
   co_return look;
 }
 
-api::Problem unusable_credentials(const api::Cluster& cluster, std::string trouble) {
+api::Problem unusable_credentials(const api::Cluster& cluster, const CredentialsLook& look) {
+  const std::string name = api::seal_secret_name(cluster);
   return stalling("SealCredentialsInvalid",
-                  std::move(trouble),
-                  {way::repair("secret/" + api::seal_secret_name(cluster)),
+                  look.trouble,
+                  {look.is_missing ? way::create_secret(name, {}) : way::repair("secret/" + name),
                    way::edit("spec.unseal.credentialsSecretRef", "If it names the wrong Secret")});
 }
 
@@ -178,7 +180,7 @@ async::Task<void> check_seal_credentials(Pass& pass) {
   }
   if (!look.trouble.empty()) {
     memory.seal.credentials.reset();
-    pass.problem(unusable_credentials(pass.cluster, look.trouble));
+    pass.problem(unusable_credentials(pass.cluster, look));
     pass.poll_after(kCredentialsPoll);
     co_return;
   }

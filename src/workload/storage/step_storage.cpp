@@ -185,17 +185,12 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
   }
   const auto& green = pass.observe().green.pods;
   const auto lasts = [](const auto& pod) { return pod.second.ready && !pod.second.loses_volume; };
-  // A snapshot that `kubectl baokeeper exec` saves would stay in the pod.
   const api::BackupStatus backup = api::backup_status(pass.cluster);
   const bool backups_work = at(pass.cluster.spec, schema::kSpec.backup).is_object() &&
                             backup.consecutive_failures == 0 && !backup.blocked &&
                             !api::store_problem(backup, true);
   Ways ways{
-      backups_work
-          ? api::WayOut{.action = api::Remedy::Backup, .when = "First"}
-          : way::repair(
-                {},
-                "Log in on your own machine first, and run bao operator raft snapshot save FILE")};
+      {.action = backups_work ? api::Remedy::Backup : api::Remedy::SaveSnapshot, .when = "First"}};
   if (std::max(pass.observe().pods.size(), green.size()) < 3) {
     ways.push_back(!green.empty() && std::ranges::all_of(green, lasts)
                        ? way::wait("If the new servers can take over")

@@ -22,16 +22,22 @@ struct Found {
   Sensitive<std::string> key;
 };
 
-/// A cluster whose certificate is awaited, or serves in spite of this, goes on.
-void say(Pass& pass, Reason reason, std::string message, const std::string& secret) {
+/// A cluster whose certificate is awaited, or serves in spite of this, goes on. `missing_keys`:
+/// those of a Secret that does not exist.
+void say(Pass& pass,
+         Reason reason,
+         std::string message,
+         const std::string& secret,
+         std::string missing_keys = {}) {
   CertificateMemory& memory = pass.memory.tls.certificates;
   if (memory.trouble_reason.empty()) {
     memory.trouble_reason = reason;
     memory.trouble_message = message;
   }
   const bool stuck = !pass.tls.ready && reason != "TLSSecretMissing";
-  Ways ways{way::repair("secret/" + secret)};
-  if (!pass.tls.ready) {
+  Ways ways{missing_keys.empty() ? way::repair("secret/" + secret)
+                                 : way::create_secret(secret, std::move(missing_keys))};
+  if (!pass.tls.ready && ways.front().action == api::Remedy::Repair) {
     ways.push_back(way::edit("spec.tls", "If the certificate is right and spec is not"));
   }
   pass.problem({.reason = std::move(reason),
@@ -56,9 +62,11 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
   const auto beside = secret_value(pair.object, "ca.crt");
   const auto trusted = secret_value(ca.object, "ca.crt");
   if (!chain || !key || !beside || !trusted) {
+    const bool has_pair = chain && key && beside;
+    const char* keys = has_pair ? "ca.crt" : "tls.crt tls.key ca.crt";
     say(pass,
         "TLSSecretMissing",
-        chain && key && beside
+        has_pair
             ? fmt::format(
                   "spec.tls.mode is External, so the servers need Secret {} with the key ca.crt.",
                   authority)
@@ -69,7 +77,8 @@ async::Task<std::optional<Found>> read_both(Pass& pass) {
                           : !chain       ? "It lacks tls.crt"
                           : !key         ? "It lacks tls.key"
                                          : "It lacks ca.crt"),
-        chain && key && beside ? authority : server);
+        has_pair ? authority : server,
+        (has_pair ? ca : pair).object.empty() ? keys : "");
     co_return std::nullopt;
   }
   co_return Found{chain->reveal(), trusted->reveal(), beside->reveal(), std::move(*key)};

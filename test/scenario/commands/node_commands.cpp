@@ -62,10 +62,10 @@ std::string autopilot_admission(Stage& stage, std::istringstream& /*arguments*/)
   return {};
 }
 
-/// node NODE dies | cut-off | unheard | cordoned | drained [LIMIT] | back | deleted | replaced |
-/// reserved. A drain is waited for, by default for five minutes, and goes on until the node is
-/// back. A node that is replaced is deleted, and a new one comes in its zone. A reserved one is a
-/// control plane. Of an unheard one only the kubelet is cut off.
+/// node NODE dies | cut-off | pods-cut-off | unheard | cordoned | drained [LIMIT] | back | deleted
+/// | replaced | reserved. A drain is waited for, by default for five minutes, and goes on until the
+/// node is back. A node that is replaced is deleted, and a new one comes in its zone. A reserved
+/// one is a control plane. Of an unheard one only the kubelet is cut off.
 std::string node_event(Stage& stage, std::istringstream& arguments) {
   sim::Nodes& nodes = workers_of(stage);
   std::string node, what, limit = "5m";
@@ -77,6 +77,8 @@ std::string node_event(Stage& stage, std::istringstream& arguments) {
     nodes.power_off(node);
   } else if (what == "cut-off") {
     nodes.cut_off(node);
+  } else if (what == "pods-cut-off") {
+    nodes.cut_pods_off(node);
   } else if (what == "unheard") {
     nodes.go_unheard(node);
   } else if (what == "cordoned") {

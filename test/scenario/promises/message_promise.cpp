@@ -27,6 +27,19 @@ std::size_t length_without_commands(std::string_view text) {
   return length;
 }
 
+/// The first problem names a majority of the servers, none leads, and it only speaks of redundancy.
+bool hides_outage(const kube::Object& cluster) {
+  const kube::Object& status = kube::object_at(cluster, {"status"});
+  const auto problems = api::ranked_problems(status);
+  const bool has_all_votes = kube::flag_at(status, {"initialized"}) &&
+                             !status.contains("standby") && !status.contains("moveIn") &&
+                             !status.contains("operationLock");
+  return has_all_votes && !problems.empty() && problems.front().reason == "NodeNotResponding" &&
+         kube::text_at(status, {"activeLeader"}).empty() &&
+         2 * std::ssize(problems.front().subjects) >
+             kube::number_at(cluster, {"spec", "replicas"}, 3);
+}
+
 }  // namespace
 
 MessagePromise::MessagePromise(World& world) : world_(world) {
@@ -41,6 +54,10 @@ MessagePromise::MessagePromise(World& world) : world_(world) {
                                               kube::at(*change.object, {"status", "message"});
     if (change.ref.resource == kube::kOpenBaoClusters && is_news) {
       see_problems(kube::object_at(*change.object, {"status"}));
+      if (hides_outage(*change.object)) {
+        breaches_.insert(fmt::format("Degraded says less than that the quorum is lost: {}",
+                                     kube::text_at(*change.object, {"status", "message"})));
+      }
     }
   });
 }

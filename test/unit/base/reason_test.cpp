@@ -37,7 +37,6 @@ TEST(Reason, HasThePropertiesOfItsRow) {
   EXPECT_TRUE(Reason::from_text("ForeignObject").blocks_ready());
   EXPECT_FALSE(Reason("TLSAuthorityExpiring").blocks_ready());
   EXPECT_TRUE(Reason("DowngradeBlocked").needs_other_version());
-  EXPECT_EQ(Reason("GreenNotSynced").recovery_page(), "docs/recovery/green-does-not-follow.md");
   EXPECT_TRUE(Reason("AsSpecified").appears_under("Ready=True"));
   EXPECT_FALSE(Reason("Disabled").appears_under("Ready=True")) << "it has TLSReady=True";
 }

@@ -24,10 +24,17 @@ TEST(PluginExplain, EveryReasonHasAPageWithItsRunbook) {
     const std::string text = explanation(name).value_or("");
     EXPECT_TRUE(text.starts_with(name + "\n")) << name;
     EXPECT_THAT(text, AllOf(HasSubstr("\nMeaning "), Not(HasSubstr(".md)"))));
-    if (const auto page = Reason::from_text(name).recovery_page(); !page.empty()) {
-      EXPECT_TRUE(text.contains(explanation(page).value())) << name;
-    }
   }
+  EXPECT_THAT(explanation("GreenNotSynced").value(),
+              HasSubstr(explanation("recovery/green-does-not-follow").value()));
+}
+
+TEST(PluginExplain, ShowsOnlyThePageThatFitsEveryCase) {
+  EXPECT_THAT(explanation("QuorumLost").value(),
+              AllOf(HasSubstr("From the manual [recovery/worst-day]"),
+                    Not(HasSubstr("From the manual [operations/standby")),
+                    Not(HasSubstr("From the manual [recovery/votes-not-moved"))));
+  EXPECT_THAT(explanation("ClusterNotReady").value(), Not(HasSubstr("From the manual")));
 }
 
 TEST(PluginExplain, EveryLinkOfTheManualResolves) {

@@ -56,6 +56,14 @@ TEST(PluginWaysOut, ADeletionGivesTheAdmissionPoliciesTheirReason) {
             "kubectl -n team delete pod/vault-0 --force --grace-period=0");
 }
 
+TEST(PluginWaysOut, ASecretIsCreatedFromFilesAndASnapshotLandsOnTheOwnMachine) {
+  EXPECT_EQ(command({CreateSecret, "secret/tls", "tls.crt tls.key"}),
+            "kubectl -n team create secret generic tls --from-file=tls.crt --from-file=tls.key");
+  EXPECT_EQ(command({SaveSnapshot}),
+            "kubectl baokeeper exec vault -n team -- bao operator raft snapshot save /dev/stdout "
+            "> vault.snap");
+}
+
 TEST(PluginWaysOut, AnAnswerToARestoreNamesItsUid) {
   EXPECT_EQ(command({AbandonRestore, "openbaorestore/r"}),
             "kubectl -n team annotate openbaorestore r --overwrite "

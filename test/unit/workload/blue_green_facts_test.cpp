@@ -82,10 +82,10 @@ TEST(BlueGreenFacts, PausedAndGoingBack) {
   EXPECT_TRUE(says(paused, "spec.paused is set."));
   const auto back = facts(upgrade("RollingBack",
                                   R"(, "rollbackReason": "GreenNotReady",)"
-                                  R"( "rollbackMessage": "Not done in 10 min.")"));
+                                  R"( "rollbackMessage": "Timed out after 10 min.")"));
   EXPECT_EQ(back.state, State::Running);
   EXPECT_EQ(back.reason, "RollingBack");
-  EXPECT_TRUE(says(back, "(GreenNotReady): Not done in 10 min.")) << back.message;
+  EXPECT_TRUE(says(back, "(GreenNotReady): Timed out after 10 min.")) << back.message;
 }
 
 TEST(BlueGreenFacts, WhereItStandsThereAreTwoWays) {
@@ -111,10 +111,10 @@ TEST(BlueGreenFacts, WithoutAWayBackItGoesOnAndSaysWhatIsWrong) {
   const auto late = facts(
       upgrade("Cleanup",
               R"(, "wayBack": "Closed",)"
-              R"( "failure": {"reason": "CleanupFailed", "message": "Not done in 15 min."})"));
+              R"( "failure": {"reason": "CleanupFailed", "message": "Timed out after 15 min."})"));
   EXPECT_EQ(late.state, State::Running);
   EXPECT_EQ(late.degraded_reason, "CleanupFailed");
-  EXPECT_TRUE(says(late, "no way back: Not done in 15 min.")) << late.message;
+  EXPECT_TRUE(says(late, "no way back: Timed out after 15 min.")) << late.message;
   EXPECT_EQ(actions(late), Actions{Remedy::Retry});
 }
 

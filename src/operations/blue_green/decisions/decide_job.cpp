@@ -288,7 +288,7 @@ Step decide_job(const Record& record, const Observation& seen) {
     return after_success(status, seen, since);
   }
   if (!overdue) {
-    Step step = wait(row.reason, fmt::format("Job {} runs. {}", what, seen.job->message));
+    Step step = wait(row.reason, as_sentence(seen.job->message));
     step.until = since + row.job_time;
     return step;
   }

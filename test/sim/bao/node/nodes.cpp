@@ -67,6 +67,15 @@ std::string Nodes::add(const std::string& zone) {
 void Nodes::cut_off(const std::string& node) {
   workers_.at(node).cut_off = link_of(node).down = true;
   go_unheard(node);
+  workers_.at(node).cut_since = *workers_.at(node).silent_since;
+}
+
+void Nodes::cut_pods_off(const std::string& node) {
+  Worker& worker = workers_.at(node);
+  worker.cut_off = link_of(node).down = true;
+  worker.cut_since = server_.clock().now();
+  kubelet_.node_changed(node);
+  enqueue(node_ref(node));
 }
 
 void Nodes::go_unheard(const std::string& node) {
@@ -104,7 +113,7 @@ void Nodes::bring_back(const std::string& node) {
   if (worker.deleted_at) {
     return;
   }
-  const bool was_silent = is_silent(node);
+  const bool was_silent = is_silent(node) || worker.cut_off;
   worker = Worker{.zone = worker.zone, .reserved = worker.reserved};
   link_of(node).down = false;
   publish(node);
@@ -201,7 +210,7 @@ void Nodes::reconcile(const Ref& ref) {
         is_due(node, server_.clock().now() + kEvictionRetry);
       }
     }
-    if (worker.silent_since) {
+    if (worker.silent_since || worker.cut_off) {
       tend_silent(node, *pod);
     }
   }
@@ -254,7 +263,7 @@ bool Nodes::is_missed_by_leader(const std::string& node, const kube::Object& pod
          group.has_quorum() && leader->spec.cluster == server->spec.cluster &&
          group.find(server->node_id()) != nullptr &&
          is_due(node,
-                std::max(*workers_.at(node).silent_since, group.leading_since()) + kLeaderNotices);
+                std::max(workers_.at(node).cut_since, group.leading_since()) + kLeaderNotices);
 }
 
 void Nodes::set_condition(const kube::Object& pod, kube::Object condition) {

@@ -43,6 +43,8 @@ class Nodes final : public Controller {
 
   /// Its packets vanish, and its programs run on.
   void cut_off(const std::string& node);
+  /// The packets of its pods vanish, and its kubelet goes on reporting.
+  void cut_pods_off(const std::string& node);
   /// Only its kubelet does not reach the API server.
   void go_unheard(const std::string& node);
   /// As cut_off(), and its programs end.
@@ -76,6 +78,7 @@ class Nodes final : public Controller {
     std::string zone;
     bool off = false;
     bool cut_off = false;
+    async::TimePoint cut_since{};
     bool cordoned = false;
     bool tainted = false;
     bool reserved = false;

@@ -5,6 +5,7 @@
 
 #include "baokeeper/api/conditions.hpp"
 #include "baokeeper/api/supported.hpp"
+#include "baokeeper/base/text.hpp"
 
 #include <fmt/format.h>
 #include <gtest/gtest.h>
@@ -135,9 +136,22 @@ TEST(BlueGreenPage, EveryReasonIsACondition) {
   }
 }
 
+/// The page that the reference links for this reason; "" if there is none.
+std::string runbook_of(std::string_view reason) {
+  static const std::string reference = text_of("docs/reference/reasons.md");
+  constexpr std::string_view kLink = "[Blue-green runbook](../";
+  const auto row = reference.find(fmt::format("<a id=\"{}\">", lower(reason)));
+  const auto link = reference.find(kLink, row);
+  if (link >= reference.find('\n', row)) {
+    return {};
+  }
+  const auto start = link + kLink.size();
+  return "docs/" + reference.substr(start, reference.find(')', start) - start);
+}
+
 TEST(RecoveryPages, NameTheirReasonsWithACommandForEach) {
   for (const char* name : kReasonNames) {
-    const std::string page(Reason::from_text(name).recovery_page());
+    const std::string page = runbook_of(name);
     if (page.empty()) {
       continue;
     }
@@ -153,7 +167,7 @@ TEST(RecoveryPages, NameTheirReasonsWithACommandForEach) {
 TEST(RecoveryPages, OfBrokenGlassTellHowToGoOn) {
   for (const PhaseRow& row : phases()) {
     if (row.on_failure == OnFailure::BreakGlass) {
-      const std::string text = text_of(std::string(row.reason.recovery_page()));
+      const std::string text = text_of(runbook_of(row.reason.text()));
       EXPECT_NE(text.find(R"('{"spec":{"breakGlassAck":"'$NONCE'"}}')"), std::string::npos)
           << row.reason;
     }

@@ -46,9 +46,9 @@ TEST(Walk, ATimeoutQuotesOnlyTheErrorOfThePendingAction) {
   seen.looked_again = seen.now;
   seen.failed_action = FailedAction{action_key(act_on(Act::PatchPodInPlace, 2)), "no answer"};
   EXPECT_EQ(decide(record, seen).message,
-            "Not done in 10 min: c-2 gets 2.7.2. Tried again after: no answer.");
+            "Timed out after 10 min: c-2 gets 2.7.2. Tried again after: no answer.");
   seen.failed_action->key = action_key(act_on(Act::PatchPodInPlace, 1));
-  EXPECT_EQ(decide(record, seen).message, "Not done in 10 min: c-2 gets 2.7.2.");
+  EXPECT_EQ(decide(record, seen).message, "Timed out after 10 min: c-2 gets 2.7.2.");
 }
 
 TEST(Walk, PodsWhoseImageAWebhookChoseAreReplaced) {
