@@ -31,7 +31,7 @@ async::Task<bool> has_init_values(Pass& pass) {
                                key,
                                name,
                                found ? "has no such key" : "does not exist"),
-                   {way::repair(),
+                   {found ? way::repair("secret/" + name) : way::create_secret(name, key),
                     way::edit("spec.selfInit.requests", "If it names the wrong Secret or key")}));
       pass.poll_after(std::chrono::seconds{10});
       co_return false;
