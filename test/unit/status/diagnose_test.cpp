@@ -159,12 +159,13 @@ TEST(Diagnose, AProblemKeepsItsTimeAndAnotherServersDoesNot) {
 
 TEST(Diagnose, DegradedIsCutAndTheEntryIsNot) {
   Finding quoting = fault("ServerExits");
+  quoting.problem.message = "OpenBao exits:";
   for (int i = 0; i < 400; ++i) {
     quoting.problem.message += " fünf";
   }
   const auto made = of({quoting});
   EXPECT_LE(made.degraded.message.size(), 600U);
-  EXPECT_TRUE(made.degraded.message.ends_with("fünf ..."));
+  EXPECT_TRUE(made.degraded.message.ends_with("fünf..."));
   EXPECT_GT(made.problems.at(0).message.size(), 2000U);
 }
 

@@ -178,8 +178,7 @@ TEST(PodTrouble, LostNodesShareASentenceAndOneThatAnswersIsNotToBeDeleted) {
   const api::Problem lost = lost_nodes_problem({{"c-0", "a", {}, false}, {"c-1", "b", {}, true}});
   EXPECT_EQ(lost.message,
             "Nodes a and b, which run c-0 and c-1, have not responded since 1970-01-01T00:00:00Z.");
-  EXPECT_THAT(ways_of(lost.ways),
-              ElementsAre("BringBack node/a", "BringBack node/b", "Delete node/a"));
+  EXPECT_THAT(ways_of(lost.ways), ElementsAre("BringBack node/a node/b", "Delete node/a"));
 }
 
 TEST(PodTrouble, AStorageClassThatWorksIsNotBlamedForALateVolume) {
