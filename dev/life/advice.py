@@ -1,10 +1,9 @@
-"""What the person does when a cluster is Degraded: exactly what its message says, and nothing where it says nothing.
+"""What the person does when a cluster is Degraded: what the ways out of its problems say, and nothing else.
 
 Approvals that give up data are not here. Only the operation that expects one gives it.
 """
 
 import collections
-import re
 import time
 
 from dev.life.site import Site, say
@@ -27,31 +26,38 @@ class Person:
         self.followed = []
 
     def follow(self, site: Site, primary: Site) -> None:
-        reason, message = site.complaint()
-        # A server waits for keys at each of its restarts, with the same words.
-        if reason == "SealKeysAwaited" and (pod := re.search(r"exec -it (\S+) .* bao operator unseal", message)):
-            self._unseal(site, pod[1], "-migrate" in message)
-            return
-        attempts = self._attempts[site.name, message]
-        if len(attempts) == MOST_ATTEMPTS or (attempts and time.monotonic() - attempts[-1] < AGAIN_SECONDS):
-            return
-        if mounts := re.findall(r"bao auth disable ([\w-]+)", message):
-            for mount in mounts:
-                say(f"{primary}: bao auth disable {mount}")
-                primary.cluster.service("-active").call("DELETE", f"sys/auth/{mount}", None, self.token)
+        for problem in site.problems():
+            reason, message = problem["reason"], problem["message"]
+            way = problem.get("waysOut", [{}])[0]
+            # A server waits for keys at each of its restarts, with the same words.
+            if way.get("action") == "EnterKeys":
+                self._unseal(site, way["subject"].removeprefix("pod/"), "-migrate" in way.get("value", ""))
+                return
+            attempts = self._attempts[site.name, message]
+            is_too_early = bool(attempts) and time.monotonic() - attempts[-1] < AGAIN_SECONDS
+            if len(attempts) < MOST_ATTEMPTS and not is_too_early and self._take(way, reason, site, primary):
+                say(f"{site}: that followed {reason}: {message}")
+                attempts.append(time.monotonic())
+                self.followed.append(reason)
+                return
+
+    def _take(self, way: dict[str, str], reason: str, site: Site, primary: Site) -> bool:
+        action, subject, value = (way.get(key, "") for key in ("action", "subject", "value"))
+        if action == "RunBao" and value.startswith("auth disable "):
+            say(f"{primary}: bao {value}")
+            mount = value.removeprefix("auth disable ")
+            primary.cluster.service("-active").call("DELETE", f"sys/auth/{mount}", None, self.token)
             site.cluster.touch()  # the manual says that the operator then reads its mounts again
-        elif (pod := re.search(r"With two voters .* delete pod (\S+)", message)) and site.spec()["replicas"] == 2:
-            site.delete("Pod", pod[1])
-        elif "spec.standby.tokenSecretRef" in message:
+        elif action == "Delete" and reason == "StaleCache":
+            site.delete("Pod", subject.removeprefix("pod/"))
+        elif subject == "spec.standby.tokenSecretRef":
             site.keep(TOKEN_SECRET, {"token": self.token.encode()})
             site.change(standby={"tokenSecretRef": {"name": TOKEN_SECRET}})
-        elif "kubectl baokeeper create-login" in message:
+        elif action == "CreateLogin":
             site.try_plugin("create-login", token=self.token)
         else:
-            return
-        say(f"{site}: that followed {reason}: {message}")
-        attempts.append(time.monotonic())
-        self.followed.append(reason)
+            return False
+        return True
 
     def _unseal(self, site: Site, pod: str, migrate: bool) -> None:
         server = site.cluster.servers().get(pod)

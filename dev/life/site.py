@@ -101,6 +101,15 @@ class Site:
         degraded = self.conditions().get("Degraded", {})
         return (degraded["reason"], degraded["message"]) if degraded.get("status") == "True" else ("", "")
 
+    def problems(self) -> list[Json]:
+        """Those that make the cluster Degraded, the worst first."""
+        listed = self.cluster.status().get("problems", []) if self.complaint()[0] else []
+        return [one for one in listed if one["class"] != "Notice" or one is listed[0]]
+
+    def offers(self, way: str) -> bool:
+        """Whether a way out of a problem is `way`: "ACTION SUBJECT VALUE", as far as it has those."""
+        return any(way in self.cluster.ways_out(one["reason"]) for one in self.problems())
+
     def role(self) -> str:
         """Of a site with a peer: its phase, or the reason why that waits."""
         found = self.cluster.status().get("standby", {})

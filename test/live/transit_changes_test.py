@@ -98,7 +98,7 @@ class TransitChanges(LiveStory):
         until("the server with both seals to lead", last_leads, 180, 6)
         self.vault.change(paused=False)
         said = self.vault.wait_condition("Degraded", "SealChanged", "True", 180)
-        self.assertIn("other seal of its last move: transit (key_name=second", said["message"])
+        self.assertIn("other seal of the last change. Set spec.unseal to transit (key_name=second", said["message"])
         self.vault.change(unseal={"transit": {"keyName": "second"}})
         self.wait_moved("key_name=second")
         self.vault.wait_following()

@@ -39,7 +39,7 @@ def _apply_kit(scene: Scene) -> None:
 def _correct(scene: Scene, message: str, mistake: str) -> None:
     """Does what RestoreFromFailed asks for, if this step has a reason to be asked."""
     site = scene.primary
-    newer = re.search(r"spec\.restoreFrom\.ignoreNewer to (\S+\.snap)", message)
+    newer = re.search(r"ignoreNewer to (\S+\.snap)", message)
     earlier = scene.earlier_snapshot
     if newer and scene.source == Source.BEFORE:
         site.change(restoreFrom={"ignoreNewer": newer[1]})
@@ -47,7 +47,7 @@ def _correct(scene: Scene, message: str, mistake: str) -> None:
         raise AssertionError(f"the kit should open its snapshot, but: {message}")
     elif f"is of version {scene.goal.version}" in message and site.spec()["version"] != scene.goal.version:
         site.change(version=scene.goal.version)
-    elif f"spec.restoreFrom.snapshot to {earlier.key}" in message:
+    elif site.offers(f'EditSpec spec.restoreFrom.snapshot "{earlier.key}"'):
         scene.ledger.approve_loss(earlier.kept, mistake)
         site.change(restoreFrom={"snapshot": earlier.key})
     elif newer and api.at(site.spec(), "restoreFrom", "snapshot") == earlier.key:

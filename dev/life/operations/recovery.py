@@ -14,7 +14,7 @@ def recover(scene: Scene) -> None:
         scene.wait_copied(scene.write(), [servers[survivor]])
         say(f"{site}: all volumes are lost but that of {survivor}")
         recovering.lose_volumes(site.cluster, *(set(servers) - {survivor}))
-    scene.wait("status to offer a recovery", lambda: f"kubectl baokeeper recover {site}" in site.complaint()[1], 240)
+    scene.wait("status to offer a recovery", lambda: site.offers("Recover"), 240)
     survey = recovering.survey(site.cluster)
     if survey["proposed"] != survivor:
         raise AssertionError(f"the survey should propose {survivor}: {survey}")

@@ -17,7 +17,7 @@ def _edit(scene: Scene, unseal: Json, is_over: Callable[[Json], bool]) -> None:
     site = scene.primary
     site.change(unseal=unseal)
     if scene.standby:
-        scene.wait("status to ask for the standby's removal", lambda: "Delete the standby" in site.complaint()[1], 120)
+        scene.wait("status to ask for the standby's removal", lambda: site.offers("EditSpec spec.standby null"), 120)
         standby.remove(scene)
 
     def has_ended() -> bool:

@@ -30,8 +30,7 @@ def rejoin(scene: Scene) -> None:
     """The site that is meant to follow gives up what only it has."""
     site = scene.standby
     scene.wait(f"{site} to report SitesDiverged", lambda: site.complaint()[0] == "SitesDiverged", 240)
-    if f"kubectl baokeeper rejoin {site}" not in site.complaint()[1]:
-        raise AssertionError(f"the message does not name the command: {site.complaint()[1]}")
+    scene.wait(f"{site} to offer a rejoin", lambda: site.offers("Rejoin"), 60)
     volumes = set(site.cluster.claims())
     site.plugin("rejoin", "--yes", "--timeout", "5m")
     scene.settle()

@@ -264,7 +264,7 @@ class OneSite(BucketStory):
         vault.change(backup={"restoreTest": None})
         newest = self.back_up(vault)
         refused = self.plugin(vault, "restore", "--key", first, "--yes", "--wait", code=1)
-        self.assertIn(f"previousKeyID: {first_key}", refused)
+        self.assertIn(f"Name a Secret with key {first_key}", refused)
         self.assertIn(newest, refused)
         earlier = vault.secret("-unseal-key-copy")["data"][f"earlier-key-id.{first_key}"]
         self.assertIn(earlier, self.take_kit(vault).read_text())
