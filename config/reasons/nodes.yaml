@@ -2,7 +2,7 @@ title: Nodes
 reasons:
   NodeNotResponding:
     under: [Degraded=True, Ready=False, Stalled=True, Event]
-    means: Servers and their nodes have stopped answering. Kubernetes does not move such a pod by itself. If Kubernetes still has the node as Ready after 90 s, the message says so, and the cause is its load or the pod network.
+    means: Servers and their nodes have stopped answering. Kubernetes does not move such a pod by itself. After a minute or two the message says whether Kubernetes misses the node too. If it does not, the cause is the load there or the pod network.
     do: Bring the node back, or [go on without it](../runbooks/node-gone.md).
   NodeLost:
     under: [Job, status.backup, Event]

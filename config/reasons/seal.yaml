@@ -34,7 +34,8 @@ reasons:
     means: >-
       The Secret of `spec.unseal.credentialsSecretRef` is missing, has the wrong keys, or a value ends with a newline. No server is
       started with it.
-    do: "[Correct it](../operations/seals.md)."
+    do: >-
+      [Correct it](../operations/seals.md). A static key is 32 bytes under `key`; `openssl rand -hex 32 > key` makes one for a new cluster.
   SecretInSpec:
     under: [Event]
     means: "`spec.unseal` shows secrets to every reader of the cluster."

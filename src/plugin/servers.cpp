@@ -156,6 +156,7 @@ std::vector<Server> servers_of(const Object& cluster,
                       ? "-"
                       : role_of(cluster, pod, answer);
     server.state = state_of(pod, answer, is_silent);
+    server.is_silent = is_silent;
     server.version =
         answer != nullptr ? text_at(*answer, {"version"}) : label_of(pod, api::kVersionLabel);
     server.version = server.version.empty() ? "-" : server.version;

@@ -16,6 +16,7 @@ struct Server {
   std::string version;  // "-" while it does not say
   std::string state;    // "ready", or what is in the way
   std::optional<std::int64_t> behind;  // Raft entries that the leader has and it has not
+  bool is_silent = false;              // other servers have answered, and this one has not
 };
 
 /// Pods of Jobs carry the cluster's label, too.

@@ -71,7 +71,11 @@ std::vector<api::Problem> security_risks(const api::Cluster& cluster, const Fact
         {"RootTokenStored",
          fmt::format("The root token is in Secret {}, and whoever reads it may do everything. "
                      "Revoke it once another login works.",
-                     api::root_token_name(cluster))});
+                     api::root_token_name(cluster)),
+         false,
+         {},
+         {{.action = api::Remedy::Repair,
+           .when = "Set up another login, then revoke the root token and delete its Secret"}}});
   }
   for (const auto& device : array_at(cluster.spec, schema::kSpec.audit)) {
     if (device.is_object() && logs_secrets(device.get_object())) {

@@ -266,23 +266,39 @@ Object view_json(const Object& cluster, const View& view, const std::string& fla
           {"next", next_step(cluster, view, flags)}};
 }
 
-View view_with_manifests(const Seen& seen) {
+/// Why status cannot be believed. It is some seconds behind an outage, and up to a minute in a
+/// pause.
+Absence doubt_of(const Seen& seen) {
+  const View view = view_of(seen.cluster, seen.flags);
+  const auto silent = std::ranges::count(seen.servers, true, &Server::is_silent);
+  const bool is_led = std::ranges::count(seen.servers, "leader", &Server::role) > 0;
+  const bool knows_of_it = view.ready < view.replicas || view.state == State::Down;
+  if (!seen.absence.empty() || knows_of_it || is_led || 2 * silent <= std::ssize(seen.servers)) {
+    return seen.absence;
+  }
+  return {"Most servers did not answer just now, and status does not say so yet.",
+          "wait until the operator reports the cause: " +
+              command_for("status", view.name, seen.flags) + " -w"};
+}
+
+View view_with_manifests(const Seen& seen, const Absence& doubt) {
   View view = view_of(seen.cluster, seen.flags);
   view.failing_manifests = seen.manifests.failing;
   if (!view.failing_manifests.empty() && view.state == State::Ready) {
     view.state = State::Warning;  // an application may be locked out
   }
-  view.state = seen.absence.empty() ? view.state : State::Unknown;
+  view.state = doubt.empty() ? view.state : State::Unknown;
   return view;
 }
 
 }  // namespace
 
 std::string status_page(const Seen& seen, const Style& style) {
-  const View view = view_with_manifests(seen);
+  const Absence doubt = doubt_of(seen);
+  const View view = view_with_manifests(seen, doubt);
   std::string text = heading(seen, view, style);
-  if (!seen.absence.empty()) {
-    text += paragraph("", seen.absence.words, 0);
+  if (!doubt.empty()) {
+    text += paragraph("", doubt.words, 0);
   }
   text += problems_text(seen, view, style);
   if (!seen.servers.empty()) {
@@ -310,14 +326,14 @@ std::string status_page(const Seen& seen, const Style& style) {
     text += "\n" + paragraph("", note, 0);
   }
   return text + "\n" +
-         paragraph(
-             style.strong("next:"),
-             seen.absence.empty() ? next_step(seen.cluster, view, seen.flags) : seen.absence.advice,
-             0);
+         paragraph(style.strong("next:"),
+                   doubt.empty() ? next_step(seen.cluster, view, seen.flags) : doubt.advice,
+                   0);
 }
 
 Object status_json(const Seen& seen) {
-  Object made = view_json(seen.cluster, view_with_manifests(seen), seen.flags);
+  const Absence doubt = doubt_of(seen);
+  Object made = view_json(seen.cluster, view_with_manifests(seen, doubt), seen.flags);
   if (const Manifests& all = seen.manifests; !all.summary().empty()) {
     made["manifests"] = {{"ready", all.ready},
                          {"waiting", all.waiting},
@@ -338,9 +354,9 @@ Object status_json(const Seen& seen) {
   }
   made["servers"] = std::move(servers);
   kube::json::array notes(seen.notes.begin(), seen.notes.end());
-  if (!seen.absence.empty()) {
-    notes.emplace_back(seen.absence.words);
-    made["next"] = seen.absence.advice;
+  if (!doubt.empty()) {
+    notes.emplace_back(doubt.words);
+    made["next"] = doubt.advice;
   }
   made["notes"] = std::move(notes);
   return made;

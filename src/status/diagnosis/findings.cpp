@@ -149,13 +149,22 @@ void add_notices(const api::Cluster& cluster, const Facts& facts, Findings& foun
 
 Situation situation_of(const api::Cluster& cluster, const Facts& facts) {
   Situation situation{.is_leaderless = facts.leaderless || !facts.unserved.empty()};
-  if (facts.recovery.active) {
-    situation.recovery = {
-        // The survey asks for approval within moments, and this pass may be slower than that.
-        facts.recovery.reason == "RecoveringQuorum" &&
-                api::recovery_phase(cluster) >= api::RecoveryPhase::Fencing
-            ? api::WayOut{.action = Remedy::Wait, .when = "While the recovery runs"}
-            : api::WayOut{.action = Remedy::Recover, .when = "To go on with the recovery"}};
+  if (!facts.recovery.active) {
+    return situation;
+  }
+  // The survey asks for approval within moments, and this pass may be slower than that.
+  const bool is_approved = api::recovery_phase(cluster) >= api::RecoveryPhase::Fencing;
+  if (is_approved && facts.recovery.reason == "RecoveringQuorum") {
+    situation.recovery = {{.action = Remedy::Wait, .when = "While the recovery runs"}};
+  } else {
+    situation.recovery = {{.action = Remedy::Recover, .when = "To go on with the recovery"}};
+  }
+  if (!is_approved) {
+    situation.recovery.push_back({Remedy::Annotate,
+                                  std::string(api::kRecoverAnnotation),
+                                  "",
+                                  "If the servers can come back after all, which loses nothing, to "
+                                  "cancel the recovery"});
   }
   return situation;
 }

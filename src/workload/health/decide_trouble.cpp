@@ -385,8 +385,7 @@ void add_lost_quorum(const Observation& seen, std::vector<api::Problem>& found) 
   Ways ways{absent.bring_back()};
   if (!only_sealed) {
     ways = joined(std::move(ways), way::to_other_site(seen.cluster));
-    ways.push_back(
-        way::recover("Only if they are gone for good, to go on from a volume that is left"));
+    ways.push_back(way::recover("Only if they are gone for good"));
   }
   found.push_back(without_leader(
       degrading("QuorumLost",

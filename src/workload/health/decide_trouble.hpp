@@ -68,12 +68,19 @@ std::optional<api::Problem> volume_awaited(const PodView& pod,
 /// That trouble, with its ways out. Its sentence also fits several pods.
 api::Problem pod_problem(const PodView& pod, const Reason& reason);
 
+/// What Kubernetes says of the node of a server that the others have lost.
+enum class NodeState {
+  Missed,       // or it cannot be asked
+  NotKnownYet,  // Kubernetes takes about a minute to miss a node
+  Ready,        // long after that
+};
+
 struct LostServer {
   std::string pod;
   std::string node;
   WallTime since;
-  bool answers = false;        // so its machine is on
-  bool is_node_ready = false;  // Kubernetes still heard the node, long after `since`
+  bool answers = false;  // so its machine is on
+  NodeState node_state = NodeState::Missed;
 };
 
 /// One kNodeNotResponding for all of them. REQUIRES: there is one.

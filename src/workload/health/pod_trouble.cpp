@@ -220,7 +220,7 @@ api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
     }
     nodes.push_back(server.node);
     const auto shows_life = [&server](const LostServer& one) {
-      return one.node == server.node && (one.answers || one.is_node_ready);
+      return one.node == server.node && (one.answers || one.node_state != NodeState::Missed);
     };
     if (std::ranges::none_of(lost, shows_life)) {
       last_resorts.push_back(way::remove(
@@ -231,27 +231,45 @@ api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
   const bool one = nodes.size() == 1;
   const std::string objects = fmt::format("node/{}", fmt::join(nodes, " node/"));
   const std::string since = format_rfc3339(std::ranges::max(lost, {}, &LostServer::since).since);
-  if (std::ranges::all_of(lost, &LostServer::is_node_ready)) {
-    return degrading(kNodeNotResponding,
-                     fmt::format("The other servers have not heard from {} since {}, although "
-                                 "Kubernetes has {} {} as Ready.",
-                                 some_of(pods),
-                                 since,
-                                 one ? "node" : "nodes",
-                                 some_of(nodes)),
-                     {way::repair(objects, "Check the load and the pod network there")},
-                     pods);
+  const auto all_are = [&lost](NodeState state) {
+    return std::ranges::count(lost, state, &LostServer::node_state) == std::ssize(lost);
+  };
+  const std::string place = fmt::format("{} {}", one ? "node" : "nodes", some_of(nodes));
+  const auto problem = [&pods](std::string message, Ways ways) {
+    return degrading(kNodeNotResponding, std::move(message), std::move(ways), pods);
+  };
+  if (all_are(NodeState::Ready)) {
+    return problem(
+        fmt::format("The other servers have not heard from {} since {}, although Kubernetes has {} "
+                    "as Ready.",
+                    some_of(pods),
+                    since,
+                    place),
+        {way::repair(objects, "Check the load and the pod network there"),
+         way::delete_pods({pods.front()}, "If only the network of this pod is broken")});
   }
-  return degrading(kNodeNotResponding,
-                   fmt::format("{} {}, which {} {}, {} not responded since {}.",
-                               one ? "Node" : "Nodes",
-                               some_of(nodes),
-                               one ? "runs" : "run",
-                               some_of(pods),
-                               one ? "has" : "have",
-                               since),
-                   joined({way::bring_back(objects)}, last_resorts),
-                   pods);
+  if (all_are(NodeState::NotKnownYet)) {
+    return problem(
+        fmt::format(
+            "There has been no answer from {} on {} since {}.", some_of(pods), place, since),
+        {way::bring_back(objects)});
+  }
+  if (std::ranges::all_of(lost, &LostServer::answers)) {
+    return problem(
+        fmt::format("Kubernetes has not heard from {} since {}, although OpenBao answers in {}.",
+                    place,
+                    since,
+                    some_of(pods)),
+        {way::repair(objects, "Check the kubelet there, and its link to the API server")});
+  }
+  return problem(fmt::format("{} {}, which {} {}, {} not responded since {}.",
+                             one ? "Node" : "Nodes",
+                             some_of(nodes),
+                             one ? "runs" : "run",
+                             some_of(pods),
+                             one ? "has" : "have",
+                             since),
+                 joined({way::bring_back(objects)}, last_resorts));
 }
 
 api::Problem unschedulable_problem(const PodView& pod,
@@ -291,11 +309,11 @@ api::Problem unschedulable_problem(const PodView& pod,
   const int servers = set.stateful_set ? set.stateful_set->replicas : 0;
   const bool has_others =
       cluster.initialized() || api::awaits_move(cluster) || api::has_no_votes(cluster);
+  const std::string if_gone =
+      "If the node or zone of its volume is gone for good and another node is free";
   const std::string when = fmt::format(
-      "If the node or zone of its volume is gone for good and another node is free, to give it a "
-      "new one{}",
-      has_others ? " with the data of the others" : "");
-  api::WayOut new_volume = way::replace(pod.name, when);
+      "{}, to give it a new one{}", if_gone, has_others ? " with the data of the others" : "");
+  api::WayOut new_volume = way::replace(pod.name, if_gone);
   if (const auto blocker = api::blocker(api::Action::ReplaceVolumes, cluster, {.servers = servers});
       !has_others || (blocker && blocker->state != api::State::BackingUp) ||
       std::ranges::any_of(set.pods, has_no_node)) {

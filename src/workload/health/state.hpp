@@ -1,6 +1,7 @@
 // The state of the steps in this folder. Lifetime: members of Memory.
 #pragma once
 
+#include "decide_trouble.hpp"
 #include "quota.hpp"
 
 #include "baokeeper/async/clock.hpp"
@@ -53,10 +54,9 @@ struct MemoryKill {
   bool told = false;
 };
 
-/// What Kubernetes says of the node of a server that the others have lost.
 struct NodeReading {
-  WallTime due{};         // of the next read
-  bool is_ready = false;  // false also while that is not known
+  NodeState state = NodeState::NotKnownYet;
+  WallTime due{};  // of the next read
 };
 
 /// Kept between passes.
@@ -68,7 +68,7 @@ struct HealthMemory {
   unsigned waits = 0;    // passes in a row that waited for a server; spaces the questions out
   WallTime told_kill{};  // of a hung leader
   std::optional<async::TimePoint> next_node_read;  // while a server is silent
-  std::map<std::string, NodeReading> nodes;
+  std::map<std::string, NodeReading> nodes;        // of servers that are lost
   LeaderMemory leader;
   LeaderWatch leader_watch;
   MemoryKill memory_kill;

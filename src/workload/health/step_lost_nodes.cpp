@@ -15,6 +15,7 @@
 
 #include <algorithm>
 #include <ranges>
+#include <utility>
 
 namespace baokeeper::workload {
 namespace {
@@ -52,14 +53,15 @@ std::optional<WallTime> silent_to_both(Pass& pass, const Observation& seen, cons
   return since;
 }
 
-/// Pods that have a node and do not serve, while nothing says why.
+/// Pods that have a node and do not serve. What such a pod says of itself may be the last word of a
+/// kubelet that is gone.
 std::vector<PodView> silent_pods(const Observation& seen) {
   std::vector<PodView> silent;
   for (const ServerSet* set : {static_cast<const ServerSet*>(&seen), &seen.green}) {
     for (const auto& [ordinal, pod] : set->pods) {
       const bool awaits_turn = seen.named.contains(pod.name + std::string(kLaterMark));
-      const bool is_explained = pod.lost_since || !pod.waiting_reason.empty() ||
-                                (pod.deleting && !pod.finalizers.empty()) || awaits_turn;
+      const bool is_explained =
+          pod.lost_since || (pod.deleting && !pod.finalizers.empty()) || awaits_turn;
       if (!pod.node.empty() && !pod.in_services && !is_explained && !has_answered(*set, pod)) {
         silent.push_back(pod);
       }
@@ -102,7 +104,12 @@ async::Task<void> read_nodes_of_silent_pods(Pass& pass) {
     due.reset();
     co_return;
   }
-  pass.poll_after(kBetweenNodeReads);
+  // A pod that names a reason has a problem already, so there is less hurry.
+  if (std::ranges::all_of(silent, [](const PodView& pod) { return !pod.waiting_reason.empty(); })) {
+    pass.poll_after(kBetweenNodeReads);
+  } else {
+    pass.requeue_after(kBetweenNodeReads);
+  }
   if (due && pass.services.clock.now() < *due) {
     co_return;
   }
@@ -117,7 +124,8 @@ async::Task<void> read_nodes_of_silent_pods(Pass& pass) {
 void report_unstarted(Pass& pass, const Observation& seen) {
   std::vector<std::string> names;
   for (const PodView& pod : silent_pods(seen)) {
-    if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.restarts == 0) {
+    if (!pod.running && !pod.deleting && !pod.waits_for_name && pod.restarts == 0 &&
+        pod.waiting_reason.empty()) {
       names.push_back(pod.name);
     }
   }
@@ -144,6 +152,18 @@ std::vector<LostServer> lost_servers(Pass& pass, const Observation& seen) {
   return lost;
 }
 
+NodeReading reading_of(const kube::Object& node,
+                       const NodeReading& before,
+                       WallTime::duration silent_for,
+                       WallTime now) {
+  const bool is_early = before.state == NodeState::NotKnownYet && silent_for < kTimeForKubelet;
+  const NodeState state = node_lost_since(node) ? NodeState::Missed
+                          : is_early            ? NodeState::NotKnownYet
+                          : is_node_ready(node) ? NodeState::Ready
+                                                : NodeState::Missed;
+  return {state, now + (state == NodeState::Missed ? kTimeToComeBack : kBetweenNodeReads)};
+}
+
 /// A node that is overloaded, or whose pod network is broken, looks to Raft like one that is off.
 /// Kubernetes can tell them apart once it has had the time to miss the kubelet.
 async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServer> lost) {
@@ -153,13 +173,11 @@ async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServ
   });
   for (LostServer& server : lost) {
     const WallTime now = pass.services.clock.wall_now();
-    readings.try_emplace(server.node, NodeReading{server.since + kTimeForKubelet});
     if (now >= readings[server.node].due) {
       const kube::Object node = co_await read_node(pass, server.node);
-      const bool is_ready = is_node_ready(node);
-      readings[server.node] = {now + (is_ready ? kBetweenNodeReads : kTimeToComeBack), is_ready};
+      readings[server.node] = reading_of(node, readings[server.node], now - server.since, now);
     }
-    server.is_node_ready = readings[server.node].is_ready;
+    server.node_state = readings[server.node].state;
     pass.requeue_after(readings[server.node].due - now);
   }
   co_return lost;
@@ -175,8 +193,11 @@ void report_lost(Pass& pass, const std::vector<LostServer>& lost) {
     }
     is_overdue = is_overdue || left.count() <= 0;
     pass.lost_pods.insert(server.pod);
-    subject +=
-        fmt::format("{} on {}{} ", server.pod, server.node, server.is_node_ready ? " (Ready)" : "");
+    subject += fmt::format("{} on {} {} {} ",
+                           server.pod,
+                           server.node,
+                           std::to_underlying(server.node_state),
+                           server.answers);
   }
   if (lost.empty()) {
     return;

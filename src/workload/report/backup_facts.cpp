@@ -2,6 +2,7 @@
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup/retry.hpp"
+#include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/backup/stuck_job.hpp"
 #include "baokeeper/base/duration.hpp"
 #include "baokeeper/base/sentences.hpp"
@@ -144,6 +145,19 @@ std::optional<api::Problem> backup_problem(const api::Cluster& cluster,
                                              backup.last_failure_reason,
                                              backup_cause(backup.last_failure_message)),
                       .ways = ways_after_backup(cluster, backup, retries && !backup.blocked)};
+}
+
+std::optional<api::Problem> unusable_store(const api::Cluster& cluster, bool reported) {
+  auto problem = api::store_problem(api::backup_status(cluster), reported);
+  const auto blocker =
+      problem ? api::blocker(api::Action::Backup, cluster, {.takes_lock = true}) : std::nullopt;
+  if (!problem || !blocker || blocker->refused || blocker->state == api::State::BackingUp) {
+    return problem;
+  }
+  constexpr std::size_t kLongestFailure = 220;
+  problem->message = abridged(problem->message, kLongestFailure) +
+                     " A correction is tested only after the operation that is under way.";
+  return problem;
 }
 
 }  // namespace baokeeper::workload

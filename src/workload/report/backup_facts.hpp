@@ -15,4 +15,7 @@ std::optional<api::Problem> backup_problem(const api::Cluster& cluster,
                                            api::WallTime now,
                                            bool reported);
 
+/// api::store_problem(), with what follows when an operation holds the next test of the store up.
+std::optional<api::Problem> unusable_store(const api::Cluster& cluster, bool reported);
+
 }  // namespace baokeeper::workload

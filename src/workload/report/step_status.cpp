@@ -17,7 +17,6 @@
 #include "raft_facts.hpp"
 #include "transitions.hpp"
 
-#include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup/store.hpp"
 #include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/diagnosis/ranking.hpp"
@@ -149,13 +148,7 @@ void note_store_problems(Pass& pass) {
     return;
   }
   const bool was_unusable = pass.problems.is_reported(api::kBackupStoreUnusable);
-  if (auto problem = api::store_problem(api::backup_status(pass.cluster), was_unusable)) {
-    const auto blocker = api::blocker(api::Action::Backup, pass.cluster, {.takes_lock = true});
-    if (blocker && !blocker->refused && blocker->state != api::State::BackingUp) {
-      constexpr std::size_t kLongestFailure = 220;
-      problem->message = abridged(problem->message, kLongestFailure) +
-                         " A correction is tested only after the operation that is under way.";
-    }
+  if (auto problem = unusable_store(pass.cluster, was_unusable)) {
     pass.problems.found(std::move(*problem));
   }
   if (auto problem = api::other_data_problem(pass.cluster)) {

@@ -1,6 +1,7 @@
 // Brings data volumes to what spec.storage says, as far as Kubernetes lets it. A StatefulSet
 // cannot: its claim templates are immutable. Volumes never shrink, and what the storage class
 // cannot do is said with the API server's words.
+#include "../health/decide_trouble.hpp"
 #include "../objects/live_set.hpp"
 #include "../objects/write_object.hpp"
 #include "../read_again.hpp"
@@ -168,6 +169,19 @@ async::Task<void> make_anew(Pass& pass, ClaimView claim) {
   }
 }
 
+/// The servers that keep their volumes and cannot take part in a quorum now.
+std::vector<std::string> others_away(const Observation& seen,
+                                     const std::vector<std::string>& losing) {
+  std::vector<std::string> away = missing_pods(seen);
+  for (const auto& [ordinal, pod] : seen.pods) {
+    const bool takes_part = (pod.ready || pod.stale_cache) && !pod.deleting;
+    if (!takes_part && std::ranges::count(losing, pod.name) == 0) {
+      away.push_back(pod.name);
+    }
+  }
+  return away;
+}
+
 async::Task<void> report_deleted_volumes(Pass& pass) {
   std::vector<std::string> names;
   bool stale = false;
@@ -197,11 +211,17 @@ async::Task<void> report_deleted_volumes(Pass& pass) {
                        : way::repair({}, "Roll back any upgrade or replacement that waits"));
     ways.push_back(way::set("spec.replicas", 3, "To have enough servers to copy the data from"));
   }
-  ways.push_back(way::delete_pods(
-      {names.front()},
-      fmt::format(
-          "Only one pod at a time, and while there are three or more voters, all of them Ready{}",
-          stale ? " or only waiting for a restart" : "")));
+  if (const auto away = others_away(pass.observe(), names); !away.empty()) {
+    ways.push_back(way::repair(
+        "pod/" + away.front(),
+        fmt::format("Delete no pod yet, because the data needs {} to be Ready", some_of(away))));
+  } else {
+    ways.push_back(way::delete_pods(
+        {names.front()},
+        fmt::format(
+            "Only one pod at a time, and while there are three or more voters, all of them Ready{}",
+            stale ? " or only waiting for a restart" : "")));
+  }
   pass.problem(degrading("VolumeBeingDeleted",
                          fmt::format("Somebody deleted the PVC or the files of {}. Such a server "
                                      "loses its data when its pod ends, so drains wait.",

@@ -203,7 +203,7 @@ class NoHarm(LiveStory):
                 container = lambda: api.get("Pod", self.namespace, lost)["status"]["containerStatuses"][0]
                 until("its own probe to fail", lambda: not container()["ready"])
                 stays("it to stay out", lambda: self.in_services() == set(self.before) - {lost}, 10, 0.1)
-            self.wait_message(f"which runs {lost}, has not responded")
+            self.wait_message(f"no answer from {lost}")
         self.wait_ready()
         self.assertEqual(writer.lost(), [])
 
@@ -211,7 +211,7 @@ class NoHarm(LiveStory):
         self.create()
         with self.dropping(self.leader), self.dropping(self.followers[0]):
             stays("it to stay in", lambda: self.followers[1] in self.in_services(), 25, 0.1)
-            self.wait_message(f"which runs {self.leader}, has not responded")
+            self.wait_message("No server leads")
         self.wait_ready()
 
 

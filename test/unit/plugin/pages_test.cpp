@@ -89,6 +89,15 @@ TEST(PluginViews, AllFollowTheOperatorsOrder) {
   EXPECT_THAT(doctor, Not(HasSubstr("baokeeper status")));
 }
 
+TEST(PluginViews, DoNotCallAClusterReadyWhoseServersHaveJustFallenSilent) {
+  auto story = kube::parse_or_null(read("test/unit/plugin/pages/ready.json")).as_object();
+  story["answers"].as_object().erase("vault-2");
+  EXPECT_THAT(status_page(seen_in(story), Style()), HasSubstr(": Ready, "));
+  story["answers"].as_object().erase("vault-0");
+  EXPECT_THAT(status_page(seen_in(story), Style()),
+              testing::AllOf(HasSubstr(": Unknown, "), HasSubstr("Most servers did not answer")));
+}
+
 TEST(PluginViews, JsonHasTheListAndTheMembersThatAreMadeOfIt) {
   const Object json = status_json({.cluster = story_cluster("quorum_lost")});
   EXPECT_EQ(json.at("state"), "Down");

@@ -185,6 +185,15 @@ Step decide(const api::BackupStatus& backup, const Observation& seen) {
     step.next.store_check = std::move(check);
     return step;
   }
+  // The store has taken a snapshot since it failed, and no test can run before the upgrade has
+  // ended.
+  if (!seen.may_begin && !check.reason.empty() && seen.upgrade_snapshot_at > check.finished_at) {
+    check.inputs = kOutdated;
+    check.reason.clear();
+    check.message.clear();
+    step.next.store_check = std::move(check);
+    return step;
+  }
   if (!seen.may_begin || !seen.secret) {
     return step;
   }

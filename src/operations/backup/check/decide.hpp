@@ -29,6 +29,7 @@ struct Observation {
   bool wanted = false;     // the cluster takes backups here
   bool may_begin = false;  // it has a leader, and a backup would not have to wait
   bool restoring = false;
+  std::optional<WallTime> upgrade_snapshot_at;  // when the upgrade under way stored its snapshot
   kube::Object target;
   std::string inputs;                 // a hash of all that the test depends on, but the Secret
   std::optional<SecretState> secret;  // nothing while it could not be read

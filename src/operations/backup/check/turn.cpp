@@ -6,7 +6,9 @@
 
 #include "baokeeper/api/activity/activity.hpp"
 #include "baokeeper/api/backup/store.hpp"
+#include "baokeeper/api/blue_green.hpp"
 #include "baokeeper/api/image_verification.hpp"
+#include "baokeeper/api/operation.hpp"
 #include "baokeeper/base/hash.hpp"
 #include "baokeeper/servers/read.hpp"
 
@@ -43,6 +45,10 @@ std::string inputs_of(const api::Cluster& cluster, WallTime since) {
       .substr(0, kInputsDigits);
 }
 
+std::optional<WallTime> stored_at(const auto& upgrade) {
+  return upgrade && upgrade->snapshot ? upgrade->snapshot->completed_at : std::nullopt;
+}
+
 Observation observe(const Services& services, const api::Cluster& cluster) {
   Observation seen;
   seen.cluster = cluster.key.name;
@@ -55,6 +61,8 @@ Observation observe(const Services& services, const api::Cluster& cluster) {
   seen.wanted = !blocker || !blocker->refused;
   seen.since = *since;
   seen.restoring = api::is_in(api::State::Restoring, cluster);
+  seen.upgrade_snapshot_at =
+      std::max(stored_at(api::upgrade_status(cluster)), stored_at(api::blue_green_status(cluster)));
   seen.target = object_at(cluster.spec, schema::kSpec.backup.target);
   seen.inputs = inputs_of(cluster, *since);
   seen.may_begin = !blocker && !seen.restoring && !cluster.deleting &&
