@@ -61,7 +61,9 @@ bool has_ended(const Object& pod) {
 /// `is_silent`: other servers have answered, and this one has not.
 std::string state_of(const Object& pod, const Object* answer, bool is_silent) {
   if (lost_since(pod)) {
-    return "does not respond on node " + std::string(text_at(pod, {"spec", "nodeName"}));
+    const std::string node(text_at(pod, {"spec", "nodeName"}));
+    return answer != nullptr ? "answers, but is not Ready on node " + node
+                             : "does not respond on node " + node;
   }
   if (kube::is_deleting(pod)) {
     return "being stopped";

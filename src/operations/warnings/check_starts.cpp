@@ -48,15 +48,16 @@ async::Task<std::optional<Time>> check_starts(Visit& visit) {
     const servers::PodView& pod = entry.second;
     const auto began = parse_rfc3339(pod.started_at);
     starts.push_back({pod.name, began ? *began : Time()});
-    if (!began || !servers::may_answer(pod) || pod.lost_since) {
+    const std::size_t id = std::hash<std::string>()(pod.start());
+    // A server that has listened is not slow to start if it falls silent later.
+    const bool is_known = std::ranges::count(visit.memory.listened, id) > 0;
+    if (!began || !servers::may_answer(pod) || (pod.lost_since && !is_known)) {
       continue;
     }
-    const std::size_t id = std::hash<std::string>()(pod.start());
     const Time slow = *began + visit.settings.slow_start;
     // One that runs beyond its limit has passed the probe, whatever ails it now.
     // A stale cache is reported by a probe that got an answer.
-    bool has_listened = pod.ready || pod.stale_cache ||
-                        std::ranges::count(visit.memory.listened, id) > 0 ||
+    bool has_listened = pod.ready || pod.stale_cache || is_known ||
                         now > *began + visit.settings.start_limit + std::chrono::seconds{30};
     if (!has_listened && now < slow) {
       next = std::min(next.value_or(slow), slow);

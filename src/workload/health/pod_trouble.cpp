@@ -156,7 +156,7 @@ bool cannot_unseal(const PodView& pod) {
 
 Reason pod_trouble(const PodView& pod, WallTime now) {
   const bool keeps_ending = pod.server_restarts() >= 2 && pod.last_exit && *pod.last_exit != 0 &&
-                            !has_outlived_crashes(pod, now);
+                            !pod.ended_by_node && !has_outlived_crashes(pod, now);
   if (pod.lost_since) {
     return kNodeNotResponding;
   }
@@ -252,7 +252,9 @@ api::Problem lost_nodes_problem(const std::vector<LostServer>& lost) {
     return problem(
         fmt::format(
             "There has been no answer from {} on {} since {}.", some_of(pods), place, since),
-        {way::bring_back(objects)});
+        {way::repair(objects,
+                     "Bring the machine back if it is off. If Kubernetes still has it as Ready in "
+                     "two minutes, the cause is its load or the pod network")});
   }
   if (std::ranges::all_of(lost, &LostServer::answers)) {
     return problem(

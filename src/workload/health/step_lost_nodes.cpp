@@ -152,33 +152,39 @@ std::vector<LostServer> lost_servers(Pass& pass, const Observation& seen) {
   return lost;
 }
 
-NodeReading reading_of(const kube::Object& node,
-                       const NodeReading& before,
-                       WallTime::duration silent_for,
-                       WallTime now) {
-  const bool is_early = before.state == NodeState::NotKnownYet && silent_for < kTimeForKubelet;
-  const NodeState state = node_lost_since(node) ? NodeState::Missed
-                          : is_early            ? NodeState::NotKnownYet
-                          : is_node_ready(node) ? NodeState::Ready
-                                                : NodeState::Missed;
-  return {state, now + (state == NodeState::Missed ? kTimeToComeBack : kBetweenNodeReads)};
+NodeState state_of_node(const kube::Object& node, const NodeReading& before, WallTime now) {
+  const bool is_early =
+      before.state == NodeState::NotKnownYet && now - before.since < kTimeForKubelet;
+  return node_lost_since(node) ? NodeState::Missed
+         : is_early            ? NodeState::NotKnownYet
+         : is_node_ready(node) ? NodeState::Ready
+                               : NodeState::Missed;
 }
 
 /// A node that is overloaded, or whose pod network is broken, looks to Raft like one that is off.
 /// Kubernetes can tell them apart once it has had the time to miss the kubelet.
 async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServer> lost) {
   auto& readings = pass.memory.health.nodes;
-  std::erase_if(readings, [&lost](const auto& entry) {
-    return std::ranges::count(lost, entry.first, &LostServer::node) == 0;
+  const WallTime now = pass.services.clock.wall_now();
+  // A kubelet that lives takes our mark off again, so its server is not lost in every pass.
+  std::erase_if(readings, [&](const auto& entry) {
+    const bool may_go_on = entry.second.state != NodeState::Missed &&
+                           now - entry.second.lost_at < kTroublePatience * 2;
+    return std::ranges::count(lost, entry.first, &LostServer::node) == 0 && !may_go_on;
   });
   for (LostServer& server : lost) {
-    const WallTime now = pass.services.clock.wall_now();
-    if (now >= readings[server.node].due) {
-      const kube::Object node = co_await read_node(pass, server.node);
-      readings[server.node] = reading_of(node, readings[server.node], now - server.since, now);
+    NodeReading reading =
+        readings.try_emplace(server.node, NodeReading{.since = server.since}).first->second;
+    if (now >= reading.due) {
+      reading.state = state_of_node(co_await read_node(pass, server.node), reading, now);
+      reading.due =
+          now + (reading.state == NodeState::Missed ? kTimeToComeBack : kBetweenNodeReads);
     }
-    server.node_state = readings[server.node].state;
-    pass.requeue_after(readings[server.node].due - now);
+    reading.lost_at = now;
+    readings[server.node] = reading;
+    server.since = std::min(server.since, reading.since);
+    server.node_state = reading.state;
+    pass.requeue_after(reading.due - now);
   }
   co_return lost;
 }

@@ -156,7 +156,7 @@ std::optional<api::Problem> unusable_store(const api::Cluster& cluster, bool rep
   }
   constexpr std::size_t kLongestFailure = 220;
   problem->message = abridged(problem->message, kLongestFailure) +
-                     " A correction is tested only after the operation that is under way.";
+                     " The operation that is under way holds the next test up.";
   return problem;
 }
 

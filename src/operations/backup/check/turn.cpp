@@ -114,6 +114,9 @@ class CheckTurn final : public ClusterTurn {
 
 async::Task<Result<Done>> CheckTurn::look() {
   seen_ = observe(services_, *cluster_);
+  if (!seen_.may_begin && memory_.secret && memory_.secret->trouble) {
+    memory_.secret_read_for.clear();  // it may be corrected by the time that a test can run
+  }
   const bool is_due =
       memory_.secret_read_for != seen_.inputs || services_.clock.now() >= memory_.read_secret_at;
   if (seen_.may_begin && is_due) {
