@@ -128,7 +128,7 @@ class Acme(LiveStory):
         name = f"vault-acme.{self.vault.namespace}.svc"
         self.vault.change(tls={"enabled": True, "mode": "ACME", "acme": {**acme, "domains": [name]}})
         until("a certificate", lambda: self.ask(name, 443) == ({name}, 200), 120, last=self.directory.said)
-        self.vault.wait_condition("Degraded", "Reconciling", "False", 60)
+        self.vault.wait_condition("Degraded", "AsSpecified", "False", 60)
 
 
 if __name__ == "__main__":

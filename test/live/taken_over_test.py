@@ -66,14 +66,14 @@ class TakenOver(LiveStory):
             cluster.wait_condition("Degraded", "LoginKeysNotFollowed", "True")
             cluster.change(version=NEWER_VERSION)
             refused = cluster.wait_condition("Upgrading", "PreflightFailed", "False", 240)
-            self.assertIn("MountsSupported", refused["message"])
+            self.assertIn('lacks path "sys/namespaces"', refused["message"])
 
             self.assertEqual(cluster.ways_out("LoginKeysNotFollowed"), ["CreateLogin"])
             done = plugin.run("create-login", cluster.name, "-n", cluster.namespace, BAO_TOKEN=cluster.token())
             self.assertEqual(done.returncode, 0, done.stdout + done.stderr)
             cluster.change(upgrade={"requests": {"retry": "1"}})
             self.wait_upgraded(cluster, NEWER_VERSION)
-            cluster.wait_condition("Degraded", "Reconciling", "False", 120)
+            cluster.wait_condition("Degraded", "AsSpecified", "False", 120)
             print(f"{cluster}: longest gap {writer.gap_since(0)[0]:.3f} s", flush=True)
 
 

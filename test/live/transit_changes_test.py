@@ -142,7 +142,7 @@ class TransitChanges(LiveStory):
         pod = self.vault.pod(0)
         self.vault.change(runtime={"restartAt": "now"})
         self.vault.wait_restarted(pod)
-        self.vault.wait_running().wait_condition("Degraded", "Reconciling", "False")
+        self.vault.wait_running().wait_condition("Degraded", "AsSpecified", "False")
         self.keys.ask("POST", "auth/token/revoke", {"token": self.keys.token})
         snapshot = self.vault.leader_endpoint().snapshot(self.vault.token())
         self.assertIn(b"SHA256SUMS.sealed", gzip.decompress(snapshot))

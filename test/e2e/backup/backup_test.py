@@ -68,7 +68,7 @@ class Backup(BackupStory):
         second = backing_up.wait_good(self.vault, 2)["lastBackupName"]
         self.assertTrue(second.startswith("moved/"), second)
         self.assertEqual(self.store.keys(), sorted([first, first + ".json", second, second + ".json"]))
-        self.vault.wait_condition("Degraded", "Reconciling", "False")
+        self.vault.wait_condition("Degraded", "AsSpecified", "False")
 
     def test_cluster_that_began_again_empty(self):
         self.create(retention={"maxCount": 1})
@@ -96,7 +96,7 @@ class Backup(BackupStory):
 
         restoring.create(self.vault, "back", self.store, real)
         restoring.wait_over(self.vault, "back")
-        self.vault.wait_condition("Degraded", "Reconciling", "False", 120)
+        self.vault.wait_condition("Degraded", "AsSpecified", "False", 120)
         found = backing_up.wait_good(self.vault, 3)
         self.assertEqual(found["latestSnapshot"]["clusterID"], self.store.manifest(real)["clusterID"])
         self.vault.forget_login()

@@ -279,7 +279,7 @@ class Installations(Story):
         until("both to be named", lambda: all(word in says() for word in (f"{PROVIDER} port 443", "203.0.113.8 port 636")), 60, last=says)
         until("the database to be left out", lambda: "db.shop.svc" not in says(), 60, last=says)
         vault.change(network={"policy": "IngressOnly"})
-        vault.wait_condition("Degraded", "Reconciling", "False")
+        vault.wait_condition("Degraded", "AsSpecified", "False")
 
     def test_own_image_env_files(self):
         vault = self.prepare("forge")

@@ -172,7 +172,7 @@ class Logins(RestoreStory):
         said = vault.wait_condition("Degraded", "LoginTrustsStranger", "True", 180)["message"]
         self.assertIn("auth/jwt-operator-configuration trusts", said)
         self.plugin(vault, "create-login", "vault", BAO_TOKEN=token)
-        vault.wait_condition("Degraded", "Reconciling", "False", 120)
+        vault.wait_condition("Degraded", "AsSpecified", "False", 120)
         vault.wait_condition("SecurityRisk", "DevelopmentProfile", "False")
 
     def test_a_key_that_somebody_added_is_reported(self):
@@ -184,7 +184,7 @@ class Logins(RestoreStory):
         self.assertEqual(vault.condition("Ready")["status"], "True")
         until("an Event", lambda: "LoginTrustsStranger" in [event["reason"] for event in vault.events()])
         self.plugin(vault, "create-login", "vault", BAO_TOKEN=vault.token())
-        vault.wait_condition("Degraded", "Reconciling", "False")
+        vault.wait_condition("Degraded", "AsSpecified", "False")
         self.assertEqual(len(self.must(vault, "GET", CONFIG)["data"]["jwt_validation_pubkeys"]), len(keys) - 1)
 
     def test_the_mounts_of_a_removed_standby_are_reported(self):
@@ -194,7 +194,7 @@ class Logins(RestoreStory):
         self.plugin(west, "create-login", "west", BAO_TOKEN=vault.token())
         self.assertTrue(self.takes(vault, audience_of(west), "jwt-site-west"))
         self.assertFalse(self.takes(vault, audience_of(vault), "jwt-site-west"))
-        self.wait_said(vault, "Degraded", "Reconciling")
+        self.wait_said(vault, "Degraded", "AsSpecified")
 
         west.change(deletionPolicy="DeleteAll")
         west.delete()
@@ -205,7 +205,7 @@ class Logins(RestoreStory):
         for mount in ("jwt-site-west", "jwt-site-west-configuration"):
             self.assertIn(f"RunBao auth disable {mount}", ways)
             self.must(vault, "DELETE", f"sys/auth/{mount}")
-        self.wait_said(vault, "Degraded", "Reconciling")
+        self.wait_said(vault, "Degraded", "AsSpecified")
 
     def test_what_the_operators_policy_reads(self):
         vault = self.start()
