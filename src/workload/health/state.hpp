@@ -56,9 +56,8 @@ struct MemoryKill {
 
 struct NodeReading {
   NodeState state = NodeState::NotKnownYet;
-  WallTime since{};    // when a server there was first lost
-  WallTime lost_at{};  // when one was last
-  WallTime due{};      // of the next read
+  WallTime since{};  // when a server there was first lost
+  WallTime due{};    // of the next read
 };
 
 /// Kept between passes.

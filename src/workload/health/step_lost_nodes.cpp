@@ -152,6 +152,15 @@ std::vector<LostServer> lost_servers(Pass& pass, const Observation& seen) {
   return lost;
 }
 
+bool all_answer(const Observation& seen, const std::string& node) {
+  const auto has_silent_pod = [&node](const ServerSet& set) {
+    return std::ranges::any_of(set.pods | std::views::values, [&](const PodView& pod) {
+      return pod.node == node && !has_answered(set, pod);
+    });
+  };
+  return !has_silent_pod(seen) && !has_silent_pod(seen.green);
+}
+
 NodeState state_of_node(const kube::Object& node, const NodeReading& before, WallTime now) {
   const bool is_early =
       before.state == NodeState::NotKnownYet && now - before.since < kTimeForKubelet;
@@ -168,9 +177,8 @@ async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServ
   const WallTime now = pass.services.clock.wall_now();
   // A kubelet that lives takes our mark off again, so its server is not lost in every pass.
   std::erase_if(readings, [&](const auto& entry) {
-    const bool may_go_on = entry.second.state != NodeState::Missed &&
-                           now - entry.second.lost_at < kTroublePatience * 2;
-    return std::ranges::count(lost, entry.first, &LostServer::node) == 0 && !may_go_on;
+    return std::ranges::count(lost, entry.first, &LostServer::node) == 0 &&
+           (entry.second.state == NodeState::Missed || all_answer(pass.observe(), entry.first));
   });
   for (LostServer& server : lost) {
     NodeReading reading =
@@ -180,7 +188,6 @@ async::Task<std::vector<LostServer>> with_nodes(Pass& pass, std::vector<LostServ
       reading.due =
           now + (reading.state == NodeState::Missed ? kTimeToComeBack : kBetweenNodeReads);
     }
-    reading.lost_at = now;
     readings[server.node] = reading;
     server.since = std::min(server.since, reading.since);
     server.node_state = reading.state;
